@@ -47,6 +47,16 @@ QString attributedText(const QString &name, const QString &text)
     return name + (name.isEmpty() || text.isEmpty() ? QString() : u": "_s) + text;
 }
 
+/// Returns what to do if instances wait for an application, with "%1" for its path.
+QString adviceForWaiting(const EntryDetails &details)
+{
+    if (details.object.contains(u"deleted_at"))
+        return StatusTexts::tr("Undo the deletion of %1, or stop these instances.");
+    if (details.text(u"wait_cause") == u"missing")
+        return StatusTexts::tr("Create %1, or correct --app of these instances.");
+    return StatusTexts::tr("See the logs of these instances to find out why they wait for %1.");
+}
+
 } // namespace
 
 QString StatusTexts::subject(const AttentionEntry &entry)
@@ -64,9 +74,12 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
         std::optional<Description> known = describeKind(entry);
         if (!known)
             continue;
-        if (const QString suspect = details.text(u"application"); !suspect.isEmpty()) {
+        const QString application = details.text(u"application");
+        if (!application.isEmpty() && entry.details.contains(u"wait_cause")) {
+            known->nextStep = adviceForWaiting(details).arg(application);
+        } else if (!application.isEmpty()) {
             //: %1: path of an application. It was changed just before instances failed.
-            known->summary += u' ' + tr("Just before, %1 was changed.").arg(suspect);
+            known->summary += u' ' + tr("Just before, %1 was changed.").arg(application);
             known->nextStep = tr("Review that change, and undo it if it is the cause.");
         }
         QString &summary = known->summary;
@@ -74,7 +87,8 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
             const QString host = QString::fromStdString(failure.blamedPath()).section(u'/', 2);
             summary += u' ' + attributedText(host, instanceFailureText(failure));
         }
-        if (const QString author = attributedText(details.text(u"by"), details.text(u"reason")); !author.isEmpty())
+        const QString author = attributedText(details.text(u"by"), details.text(u"reason"));
+        if (!author.isEmpty() && entry.type != StatusType::VersionReverted) // Its reason is a sentence of the leader.
             summary += u" (%1)"_s.arg(author);
         summary = statusTextLine(summary);
         return *known;
@@ -168,7 +182,7 @@ std::optional<StatusTexts::Description> StatusTexts::describeResource(const Atte
                      .arg(details.text(u"secret")),
                  tr("Roll out another version of the secret.")}};
     if (entry.type == StatusType::WebHookFailing)
-        return {{tr("%Ln delivery attempt(s) failed.", nullptr, details.count(u"attempts")),
+        return {{tr("%Ln delivery attempt(s) to a web-hook failed.", nullptr, details.count(u"attempts")),
                  tr("See its deliveries for the cause, and check the receiver.")}};
     if (entry.type == StatusType::TokenExpiring)
         //: %1: date and time.

@@ -7,6 +7,7 @@
 #include "editing/places.h"
 #include "editing/resource/drafts.h"
 #include "editing/versionlist.h"
+#include "hookreceiver.h"
 #include "manyresources.h"
 #include "models/statustexts.h"
 #include "pages/changes/changespage.h"
@@ -93,6 +94,8 @@ private Q_SLOTS:
     void saysWhatTheTokenMayNotRead();
     void changesHaveTheirReasonsAndLeaveHostsOut();
     void serviceWithoutAUsableHostIsAProblemEverywhere();
+    void oneOutageIsOneEntryAboveProposalsAndWarnings();
+    void waitingForAnApplicationBlamesNoChange();
     void entriesOpenTheirPlaces();
     void longListKeepsItsPlace();
     void unknownStatusIsNeverWell();
@@ -159,7 +162,9 @@ void OverviewPageTest::revertLeadsToTheRefusedChange()
     window.resize(1280, 720);
     const auto &list = *window.findChild<StatusList *>();
     QTRY_VERIFY(rowOf(list, "version-reverted") >= 0);
-    window.open(placeOfEntry(list.entries().at(rowOf(list, "version-reverted"))));
+    const AttentionProblem revert = list.entries().at(rowOf(list, "version-reverted"));
+    QVERIFY(!StatusTexts::describe(revert).summary.contains(u"cause:"_s));
+    window.open(placeOfEntry(revert));
     const VersionList &versions = window.findChild<ChangesPage *>()->versions();
     QTRY_COMPARE(versions.currentIndex().row(), 1);
     QCOMPARE(versions.rows().index(0, VersionModel::What).data().toString(), u"reverted automatically"_s);
@@ -173,7 +178,7 @@ void OverviewPageTest::linksClearOldFilters()
     QVERIFY(fixture.put("/srv/shop/web1", hostBody("web1")) && fixture.connect());
     MainWindow &window = fixture.console().window();
     const QList<std::pair<Place, QStringList>> links{
-        {{pageId::changes, u"/app/shop"_s}, {u"filter"_s, u"key"_s, u"author"_s}},
+        {{pageId::changes, u"/app/shop"_s}, {u"filter"_s}},
         {{pageId::applications, u"/app/shop"_s}, {u"applicationFilter"_s}},
         {{pageId::services, u"/srv/shop"_s}, {u"serviceFilter"_s, u"hostFilter"_s}},
         {{pageId::webHooks, u"/app/shop/web-hooks"_s}, {u"hookFilter"_s}}};
@@ -187,7 +192,8 @@ void OverviewPageTest::linksClearOldFilters()
         for (QLineEdit *field : std::as_const(fields))
             field->setText(u"sh"_s);
         window.open(place);
-        QVERIFY(std::ranges::all_of(fields, &QString::isEmpty, &QLineEdit::text));
+        for (const QLineEdit *field : std::as_const(fields))
+            QCOMPARE(field->text(), place.page == pageId::changes ? place.selection : QString());
     }
 }
 
@@ -270,6 +276,53 @@ void OverviewPageTest::serviceWithoutAUsableHostIsAProblemEverywhere()
     QCOMPARE(RestClient(fixture.node(0).port()).remove("/srv/shop/web1/maintenance").status, 204);
     QTRY_COMPARE(state(), u"All is well."_s);
     QCOMPARE(sidebar.badge(), (Badge{1, false}));
+}
+
+void OverviewPageTest::oneOutageIsOneEntryAboveProposalsAndWarnings()
+{
+    KeyFile key;
+    NodeProcess node;
+    HookReceiver receiver;
+    QVERIFY(key.create() && node.start(key.options()) && receiver.start());
+    RestClient rest(node.port());
+    const auto put = [&](const QByteArray &path, const QByteArray &body) {
+        return rest.put(path, body, adminField(key)).status / 100 == 2;
+    };
+    QVERIFY(put("/app/mail/web-hooks/ci", hookBody("ci", receiver.url("/status?code=500"))));
+    QVERIFY(put("/app/mail", applicationBody("mail")) && put("/app/shop", applicationBody("shop")));
+    QVERIFY(put("/policies/prod", R"({"name": "prod", "covers": "/app/shop", "approvals": 1})"));
+    QVERIFY(put("/policies/floor", R"({"name": "floor", "covers": "/srv/shop", "floor": "50%"})"));
+    QVERIFY(put("/srv/shop/web1", hostBody("web1", R"(, "ttl": 0.5)")));
+    QVERIFY(put("/srv/shop/web1/health", R"({"detail": "HTTP status 500"})"));
+    QCOMPARE(rest.post("/app/shop/rollout?allow_untested=true", "2",
+                       QByteArray(adminField(key) + "Nesoi-Reason: repair\r\n"))
+                 .status,
+             202);
+
+    Shown shown(node.port());
+    shown.client().connectTo({{u"127.0.0.1"_s, node.port()}}, {createToken(node.port(), key, "o", R"({"/": "read"})")});
+    const auto &list = shown.part<StatusList>();
+    const auto textOf = [&list](int row) { return list.model()->index(row, 0).data(Qt::ToolTipRole).toString(); };
+    QTRY_VERIFY(textOf(0).contains(u"below its floor"_s) && textOf(0).contains(u"0 of 1 healthy"_s));
+    QTRY_COMPARE(rowOf(list, "web-hook-failing"), 2);
+    QCOMPARE(rowOf(list, "rollout-waiting"), 1);
+    QCOMPARE(list.entries().size(), 3);
+    QVERIFY(!textOf(0).contains(u"was changed"_s) && !textOf(0).contains(u"or earlier"_s));
+    QVERIFY(textOf(2).endsWith(u" or earlier"_s));
+    takePicture(shown.page(), u"overview-order"_s);
+}
+
+void OverviewPageTest::waitingForAnApplicationBlamesNoChange()
+{
+    NodeProcess node;
+    QVERIFY(node.start());
+    const RunningInstance instance(node.port(), u"web1"_s);
+    Shown shown(node.port());
+    const auto &list = shown.part<StatusList>();
+    QTRY_COMPARE(list.entries().value(0).details[u"application"].toString(), u"/app/shop"_s);
+    const StatusTexts::Description description = StatusTexts::describe(list.entries().first());
+    QVERIFY2(!description.summary.contains(u"was changed"_s), qPrintable(description.summary));
+    QVERIFY(description.nextStep.startsWith(u"Create /app/shop"_s));
 }
 
 void OverviewPageTest::entriesOpenTheirPlaces()

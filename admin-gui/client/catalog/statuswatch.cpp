@@ -5,12 +5,58 @@
 
 #include "client/jobs/background.h"
 #include "client/transport/clusterclient.h"
+#include "config/status/statusproblems.h"
 
+#include <algorithm>
 #include <chrono>
+#include <ranges>
 #include <utility>
 
 namespace nesoi
 {
+
+namespace
+{
+
+/// Returns what findStatusProblems() needs of an entry.
+ConfigValue valueOfEntry(const AttentionEntry &entry)
+{
+    ConfigValue details{ConfigValue::Type::Object};
+    for (const char *name : {"application", "obstacle"}) {
+        if (const QJsonValue text = entry.details[QLatin1StringView(name)]; text.isString())
+            details.set(name, ConfigValue::string(text.toString().toStdString()));
+    }
+    ConfigValue value{ConfigValue::Type::Object};
+    value.set("severity", ConfigValue::string(statusSeverityNames.at(static_cast<size_t>(entry.severity))));
+    value.set("type", ConfigValue::string(entry.type ? traitsOf(*entry.type).name : ""));
+    value.set("path", ConfigValue::string(entry.path.toStdString()));
+    value.set("details", std::move(details));
+    return value;
+}
+
+QList<AttentionProblem> groupEntries(const QList<AttentionEntry> &entries)
+{
+    ConfigValue status{ConfigValue::Type::Object, {}, {{.type = ConfigValue::Type::Array, .key = "entries"}}};
+    std::vector<ConfigValue> &values = status.children.front().children;
+    for (const AttentionEntry &entry : entries)
+        values.push_back(valueOfEntry(entry));
+    QList<AttentionProblem> problems;
+    for (const StatusProblem &found : findStatusProblems(status)) {
+        AttentionProblem problem{entries.at(found.entries.front() - values.data())};
+        for (const ConfigValue *other : found.entries | std::views::drop(1)) {
+            if (other == found.cause)
+                problem.causeIndex = problem.others.size();
+            problem.others << entries.at(other - values.data());
+        }
+        problems << problem;
+    }
+    std::ranges::stable_partition(problems, [](const AttentionEntry &entry) {
+        return entry.severity == StatusSeverity::Critical || entry.type == StatusType::RolloutWaiting;
+    });
+    return problems;
+}
+
+} // namespace
 
 StatusWatch::StatusWatch(const ClusterClient &client)
     : m_client(client)
@@ -42,6 +88,7 @@ void StatusWatch::follow(const std::optional<QByteArray> &path)
 {
     m_path = path;
     m_report = {};
+    m_problems.clear();
     restart();
     Q_EMIT changed();
 }
@@ -88,7 +135,8 @@ void StatusWatch::processResponse(const ApiResponse &response)
         return;
     }
     m_etag = response.etag;
-    const auto publish = [this, pause, round = m_round](std::optional<AttentionReport> report) {
+    const auto publish = [this, pause, round = m_round](auto parsed) {
+        auto &[report, problems] = parsed;
         if (round != m_round)
             return;
         if (!report) {
@@ -96,10 +144,12 @@ void StatusWatch::processResponse(const ApiResponse &response)
             return;
         }
         m_report = *std::move(report);
+        m_problems = std::move(problems);
         for (const AttentionEntry &entry : std::as_const(m_ownEntries)) {
             if (!m_report.worstOf(entry.path))
                 m_report.worstByPath.insert(entry.path, m_report.entries.size());
             m_report.entries << entry;
+            m_problems.append({entry});
         }
         if (m_client.ownToken() && m_client.readable("/") == Readable::All)
             m_report.lacksTokens
@@ -108,15 +158,20 @@ void StatusWatch::processResponse(const ApiResponse &response)
         m_nextRead.start(pause + std::chrono::milliseconds(m_report.entries.size() / 4));
         Q_EMIT changed();
     };
-    runInBackground(
-        *this, [body = response.body] { return parseAttentionReport(body); }, publish);
+    const auto parse = [body = response.body] {
+        const std::optional<AttentionReport> report = parseAttentionReport(body);
+        return std::pair(report, report ? groupEntries(report->entries) : QList<AttentionProblem>());
+    };
+    runInBackground(*this, parse, publish);
 }
 
 void StatusWatch::fail(AttentionReport::Phase phase, const QString &reason)
 {
     const bool isUnsupported = phase == AttentionReport::Phase::Unsupported;
-    if (isUnsupported)
+    if (isUnsupported) {
         m_report = {};
+        m_problems.clear();
+    }
     m_report.phase = phase;
     m_report.failure = reason;
     m_etag.clear();

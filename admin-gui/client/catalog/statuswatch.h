@@ -16,6 +16,15 @@ namespace nesoi
 
 class ClusterClient;
 
+/// The entries that describe one problem. It is the most severe of them.
+struct AttentionProblem : AttentionEntry {
+    QList<AttentionEntry> others{};
+    qsizetype causeIndex = -1; ///< In `others`; -1: the entry itself.
+
+    /// Returns the entry whose advice applies.
+    [[nodiscard]] const AttentionEntry &cause() const { return causeIndex < 0 ? *this : others.at(causeIndex); }
+};
+
 /// Follows GET /status of the entry node with long polling.
 ///
 /// Threads: one, with Qt's event loop. Responses are parsed in the background.
@@ -33,6 +42,8 @@ public:
     /// Sets the entries that the console adds to those of the node. They must have the severity Info.
     void setOwnEntries(const QList<AttentionEntry> &entries);
     [[nodiscard]] const AttentionReport &report() const { return m_report; }
+    /// Returns the entries as `nesoi status` groups them: critical problems, proposals, warnings, and then the rest.
+    [[nodiscard]] const QList<AttentionProblem> &problems() const { return m_problems; }
 
 Q_SIGNALS:
     void changed();
@@ -47,6 +58,7 @@ private:
     HttpClient m_http; ///< Has its own connections, so that no other request waits behind a long poll.
     std::optional<QByteArray> m_path;
     AttentionReport m_report;
+    QList<AttentionProblem> m_problems;
     QList<AttentionEntry> m_ownEntries;
     QByteArray m_etag;
     RequestHandle m_request;

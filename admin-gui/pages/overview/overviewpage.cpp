@@ -129,7 +129,7 @@ void OverviewPage::showStatus()
 {
     const AttentionReport &report = StatusWatch::of(m_context.client).report();
     const QString title = tr("Problems and rollouts");
-    const QList<AttentionEntry> entries = report.distinctEntries();
+    const QList<AttentionProblem> &entries = StatusWatch::of(m_context.client).problems();
     const bool isEmpty = entries.isEmpty();
     m_statusTitle->setText(isEmpty ? title : u"%1 (%2)"_s.arg(title, QLocale().toString(entries.size())));
     m_statusScope->setText(report.lacksTokens ? tr("Your token cannot see whether other tokens expire.") : QString());

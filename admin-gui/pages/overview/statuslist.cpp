@@ -24,19 +24,39 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
+namespace
+{
+
+/// Returns what to do about a problem. If another entry than the most severe one is the cause, names that first.
+QString problemAdvice(const AttentionProblem &problem)
+{
+    const StatusTexts::Description cause = StatusTexts::describe(problem.cause());
+    return problem.causeIndex < 0 ? cause.nextStep : QString(cause.summary + u' ' + cause.nextStep);
+}
+
+/// Returns a start time that stays true. That of a web-hook or a node begins again when the observing node restarts.
+QString problemStartText(const AttentionEntry &entry, const QString &time)
+{
+    const bool mayBeEarlier = entry.type == StatusType::WebHookFailing || entry.path.startsWith("/cluster");
+    //: When a problem began. %1: a date and a time, or a text such as "2 min ago".
+    return mayBeEarlier && entry.isProblem() && !time.isEmpty() ? StatusList::tr("%1 or earlier").arg(time) : time;
+}
+
+} // namespace
+
 /// Has the whole text of each entry, for tool tips and screen readers.
 class StatusListModel : public QAbstractListModel
 {
 public:
     using QAbstractListModel::QAbstractListModel;
 
-    void setEntries(const QList<AttentionEntry> &entries)
+    void setEntries(const QList<AttentionProblem> &entries)
     {
         beginResetModel();
         m_entries = entries;
         endResetModel();
     }
-    [[nodiscard]] const QList<AttentionEntry> &entries() const { return m_entries; }
+    [[nodiscard]] const QList<AttentionProblem> &entries() const { return m_entries; }
 
     [[nodiscard]] int rowCount(const QModelIndex &parent) const override
     {
@@ -47,20 +67,21 @@ public:
     {
         if (!index.isValid() || (role != Qt::AccessibleTextRole && role != Qt::ToolTipRole))
             return {};
-        const AttentionEntry &entry = m_entries.at(index.row());
-        const StatusTexts::Description description = StatusTexts::describe(entry);
+        const AttentionProblem &entry = m_entries.at(index.row());
         const std::array severities{StatusList::tr("Critical"), StatusList::tr("Warning"),
                                     StatusList::tr("Information")};
-        QString text = u"%1: %2\n%3\n%4\n%5"_s.arg(severities.at(static_cast<size_t>(entry.severity)),
-                                                   StatusTexts::subject(entry), description.summary,
-                                                   description.nextStep, timeText(entry.since));
+        QStringList lines{severities.at(static_cast<size_t>(entry.severity)) + u": "_s + StatusTexts::subject(entry),
+                          StatusTexts::describe(entry).summary};
+        for (const AttentionEntry &other : entry.others)
+            lines << StatusTexts::subject(other) + u": "_s + StatusTexts::describe(other).summary;
+        lines << StatusTexts::describe(entry.cause()).nextStep << problemStartText(entry, timeText(entry.since));
         if (!qobject_cast<const StatusList *>(QObject::parent())->buttonRect(index).isEmpty())
-            text += u'\n' + StatusList::tr("The Delete key acknowledges this warning, which ends it for all users.");
-        return text;
+            lines << StatusList::tr("The Delete key acknowledges this warning, which ends it for all users.");
+        return lines.join(u'\n');
     }
 
 private:
-    QList<AttentionEntry> m_entries;
+    QList<AttentionProblem> m_entries;
 };
 
 namespace
@@ -87,8 +108,11 @@ public:
     {
         constexpr int space = 10;
         const auto &list = *qobject_cast<const StatusList *>(option.widget);
-        const AttentionEntry &entry = list.entries().at(index.row());
-        const StatusTexts::Description description = StatusTexts::describe(entry);
+        const AttentionProblem &entry = list.entries().at(index.row());
+        QStringList subjects{StatusTexts::subject(entry)};
+        for (const AttentionEntry &other : entry.others)
+            subjects << StatusTexts::subject(other);
+        subjects.removeDuplicates();
         const StatusLook look = StatusLook::of(entry);
         const Theme theme = Theme::current();
         const auto visual
@@ -113,15 +137,16 @@ public:
             line.adjust(0, 0, -button.width() - space, 0);
         }
         painter->setPen(theme.mutedText);
-        write(line.translated(0, height + 2), description.nextStep);
-        line.adjust(0, 0, -write(line, ageText(entry.since, nowMicroseconds()), Qt::AlignRight), 0);
+        write(line.translated(0, height + 2), problemAdvice(entry));
+        const QString age = problemStartText(entry, ageText(entry.since, nowMicroseconds()));
+        line.adjust(0, 0, -write(line, age, Qt::AlignRight), 0);
         QFont bold = option.font;
         bold.setWeight(QFont::DemiBold);
         painter->setPen(theme.text);
         painter->setFont(bold);
-        line.adjust(write(line.adjusted(0, 0, -line.width() / 2, 0), StatusTexts::subject(entry)), 0, 0, 0);
+        line.adjust(write(line.adjusted(0, 0, -line.width() / 2, 0), subjects.join(u", "_s)), 0, 0, 0);
         painter->setFont(option.font);
-        write(line, description.summary);
+        write(line, StatusTexts::describe(entry).summary);
         painter->restore();
     }
 
@@ -155,22 +180,22 @@ StatusList::StatusList(const ClusterClient &client, QWidget *parent)
         if (buttonRect(index).contains(m_pressedAt))
             Q_EMIT acknowledged(entries().at(index.row()));
         else
-            Q_EMIT chosen(entries().at(index.row()));
+            Q_EMIT chosen(entries().at(index.row()).cause());
     });
     auto *ages = new QTimer(this);
     connect(ages, &QTimer::timeout, viewport(), qOverload<>(&QWidget::update));
     ages->start(TableModel::ageInterval);
 }
 
-const QList<AttentionEntry> &StatusList::entries() const
+const QList<AttentionProblem> &StatusList::entries() const
 {
     return m_model->entries();
 }
 
-void StatusList::setEntries(const QList<AttentionEntry> &entries)
+void StatusList::setEntries(const QList<AttentionProblem> &entries)
 {
     const qsizetype before = std::max(currentIndex().row(), 0);
-    const AttentionEntry current = m_model->entries().value(before);
+    const AttentionProblem current = m_model->entries().value(before);
     const auto found = std::ranges::find_if(entries, [&current](const AttentionEntry &entry) {
         return entry.path == current.path && entry.type == current.type;
     });
@@ -186,7 +211,7 @@ void StatusList::setEntries(const QList<AttentionEntry> &entries)
 
 QRect StatusList::buttonRect(const QModelIndex &index) const
 {
-    const AttentionEntry entry = entries().value(index.row());
+    const AttentionProblem entry = entries().value(index.row());
     // As for policies, only administrators may write for the whole cluster.
     const auto path
         = entry.path == "/cluster" ? ResourcePath::policies() : ResourcePath::fromKnownRecordText(entry.path);
@@ -212,7 +237,7 @@ void StatusList::keyPressEvent(QKeyEvent *event)
 {
     const int key = event->key();
     if (currentIndex().isValid() && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space))
-        Q_EMIT chosen(entries().at(currentIndex().row()));
+        Q_EMIT chosen(entries().at(currentIndex().row()).cause());
     else if (key == Qt::Key_Delete && !event->isAutoRepeat() && !buttonRect(currentIndex()).isEmpty())
         Q_EMIT acknowledged(entries().at(currentIndex().row()));
     else

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "client/catalog/attentionreport.h"
+#include "client/catalog/statuswatch.h"
 
 #include <QListView>
 
@@ -13,7 +13,7 @@ namespace nesoi
 class ClusterClient;
 class StatusListModel;
 
-/// Lists the entries of the status, each with its start time and its next step. It asks for the height of all entries.
+/// Has one entry for each problem, with its start time and its next step. It asks for the height of all entries.
 class StatusList : public QListView
 {
     Q_OBJECT
@@ -21,8 +21,8 @@ class StatusList : public QListView
 public:
     explicit StatusList(const ClusterClient &client, QWidget *parent = nullptr); ///< client: must outlive the list.
 
-    void setEntries(const QList<AttentionEntry> &entries); ///< Keeps the current entry and the scroll position.
-    [[nodiscard]] const QList<AttentionEntry> &entries() const;
+    void setEntries(const QList<AttentionProblem> &entries); ///< Keeps the current entry and the scroll position.
+    [[nodiscard]] const QList<AttentionProblem> &entries() const;
     /// Returns the area of an entry's button "Acknowledge". It is empty unless the user may acknowledge the entry.
     [[nodiscard]] QRect buttonRect(const QModelIndex &index) const;
 
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void chosen(const nesoi::AttentionEntry &entry); ///< Emitted after a click, Enter or Space.
+    void chosen(const nesoi::AttentionEntry &entry); ///< Emitted with the cause after a click, Enter or Space.
     void acknowledged(const nesoi::AttentionEntry &entry); ///< Emitted after a click on its button, or Delete.
 
 protected:

@@ -59,7 +59,8 @@ void SidebarButton::setBadge(const Badge &badge)
 
 QString SidebarButton::badgeText() const
 {
-    return m_badge.count > 0 ? QLocale().toString(m_badge.count) : QString();
+    const bool isShown = m_badge.count > 0 && (m_badge.needsAttention || m_badge.countsProposals);
+    return isShown ? QLocale().toString(m_badge.count) : QString();
 }
 
 void SidebarButton::refresh()
