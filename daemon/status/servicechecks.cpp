@@ -24,6 +24,18 @@ namespace
 
 constexpr qint64 unhealthyAfterUs = 30'000'000; ///< The time that a program gets to start.
 
+/// Returns the time before which a failure belongs to an outage that an earlier version has not cured, or 0.
+qint64 endOfExcusedOutages(const std::vector<const TroubleIndex::Trouble *> &troubles)
+{
+    constexpr qint64 sameOutageUs = 15'000'000; // As in Doubts, which tells these instances to keep their version.
+    qint64 end = 0;
+    for (const TroubleIndex::Trouble *trouble : troubles) {
+        if (trouble->outage->isExcused)
+            end = std::max(end, trouble->outage->since + sameOutageUs);
+    }
+    return end;
+}
+
 } // namespace
 
 ServiceChecks::ServiceChecks(const Store &store, const Liveness &liveness, const ServiceIndex &services,
@@ -212,11 +224,12 @@ bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown,
 QJsonObject ServiceChecks::describeFailures(const Troubles &troubles, bool isDown)
 {
     std::map<QStringView, Troubles> byDetail;
+    const qint64 excusedUntil = endOfExcusedOutages(troubles);
     RecordPointer change;
     for (const TroubleIndex::Trouble *trouble : troubles) {
         const TroubleIndex::Outage &outage = *trouble->outage;
         byDetail[outage.detail].push_back(trouble);
-        if (!outage.change || (change && outage.change->time <= change->time))
+        if (!outage.change || outage.since < excusedUntil || (change && outage.change->time <= change->time))
             continue;
         // A crashed instance has not tried the later version with which others serve.
         if (isDown || outage.state != InstanceState::Crashed || m_store.find(outage.change->path()) == outage.change)

@@ -142,7 +142,7 @@ constexpr auto statusTable = [] {
         {BackupOld, "The backups of the node {address} fail or hang.",
          "Read its log. Check the space and the permissions of --backup-dir."},
         {TokenExpiring, "The expiry of the token is {expires} UTC.",
-         "An administrator must change `expires` with nesoi get and nesoi put, or remove the token with nesoi token "
+         "An administrator must extend it with nesoi token set {name} --expires TIME, or remove it with nesoi token "
          "revoke {name}."},
         {VersionOutdated, "An outdated version runs on {count} of {instances} instances.",
          "See nesoi instances {path} --diff. Restart the programs that get only --env, and read the logs of the "
@@ -254,6 +254,9 @@ StatusWording wordingOf(const StatusEntry &entry)
         traits.summary = "An urgent rollout has bypassed the policy.";
         traits.nextStep = "Review it with nesoi rollout {path}, and run nesoi acknowledge {path}.";
     }
+    if (entry.type == StatusType::RolloutRolledBack && entry.details[u"cause"] == "expired"_L1)
+        traits.nextStep = "See nesoi rollouts {path}. Check that host and its network. If the change is not the cause, "
+                          "roll it out again, or run nesoi acknowledge {path}.";
     if (entry.type == StatusType::RolloutWaiting && count(u"approved") >= count(u"approvals"))
         traits.nextStep = "It waits for its metric, its instances or a rollback. Follow it with nesoi rollout {path}.";
     if (entry.type == StatusType::VersionRefused && count(u"held_back") > 0)

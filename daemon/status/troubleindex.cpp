@@ -3,6 +3,7 @@
 
 #include "status/troubleindex.h"
 
+#include "config/rollout/rolloutstate.h"
 #include "resource/statusrecords.h"
 #include "resource/token.h"
 #include "rollout/records/recordmembers.h"
@@ -19,6 +20,12 @@ QByteArray tokenOfInstance(const Instance &instance)
     return tokenNameOf(instance.host->client()).toByteArray();
 }
 
+std::optional<DoubtState> doubtOf(const Instance &instance)
+{
+    return parseEnumName<DoubtState>(doubtStateNames,
+                                     asStd(plainStringIn(instance.attributes().body(), host_attribute::doubt)));
+}
+
 /// isStuck: it has a TroubleIndex::Wait.
 TroubleIndex::Outage outageOf(const Instance &instance, bool isStuck,
                               const std::optional<TroubleIndex::Outage> &earlier)
@@ -27,6 +34,7 @@ TroubleIndex::Outage outageOf(const Instance &instance, bool isStuck,
     TroubleIndex::Outage outage{instance.state, instance.reason(), instance.since, isStuck || hasFailed};
     if (instance.state != InstanceState::Unhealthy && outage.detail.endsWith(u'.'))
         outage.detail.chop(1);
+    outage.isExcused = doubtOf(instance) == DoubtState::Excused;
     if (!earlier || !earlier->isFailure)
         return outage;
     if (!outage.isFailure)
@@ -34,6 +42,7 @@ TroubleIndex::Outage outageOf(const Instance &instance, bool isStuck,
     if (outage.state == InstanceState::Crashed && earlier->state != InstanceState::Waiting)
         outage.since = earlier->since; // A new process does not know of it.
     outage.change = laterSuspect({}, earlier->change, outage.since);
+    outage.isExcused |= earlier->isExcused;
     return outage;
 }
 

@@ -27,6 +27,7 @@ public:
         qint64 since = 0;
         bool isFailure = false; ///< Otherwise the instance may only need time.
         RecordPointer change{}; ///< The application that the instance got just before; may be null.
+        bool isExcused = false; ///< The instance has tried the version before that change, and has failed with it, too.
     };
 
     struct Wait {

@@ -192,6 +192,13 @@ class Changes(CauseTest):
         self.nesoi_as("ci", 0, "acknowledge", "/app/shop")
         self.await_status()
 
+    def test_a_canary_that_expires_does_not_prove_the_change_wrong(self):
+        self.register(self.node, "/srv/shop/web1", self.start(self.node)["version"], ttl=3)
+        self.await_end(self.node, "taken-back")
+        entry = self.await_status("rollout-rolled-back", "hosts-expired")["rollout-rolled-back"]
+        self.assertEqual(entry["details"]["cause"], "expired")
+        self.assertIn("If the change is not the cause", entry["next_step"])
+
     def test_a_writer_acknowledges_only_what_has_happened(self):
         self.protect()
         self.ask("ci", 201, "PUT", "/app/shop/acknowledgement", {"until": "2099-01-01 00:00:00.000000"})

@@ -166,8 +166,9 @@ class Reading(ResourceTest):
             self.add_token(name, {"/": "read"}, expires=time.strftime("%F %T", time.gmtime(time.time() + seconds)))
         self.assertEqual(self.await_status("token-expiring")["token-expiring"]["path"], "/tokens/brief")
         self.assertEqual(self.ask("hour", 200, "GET", "/status?path=/tokens").json()["entries"], [])
-        later = json.dumps(self.node.get("/tokens/brief") | {"expires": "2999-01-01 00:00:00"})
-        edit = self.call(self.node, "put", "/tokens/brief", "-", text=later,
+        self.assertIn("nesoi token set brief --expires TIME",
+                      self.await_status("token-expiring")["token-expiring"]["next_step"])
+        edit = self.call(self.node, "token", "set", "brief", "--expires", "90d",
                          environment={"NESOI_TOKEN": self.node.token})
         self.assertEqual(edit.returncode, 0, edit)
         self.await_status()

@@ -168,6 +168,9 @@ class Evidence(ProtectedFleet):
         self.database.kill()
         eventually("the others have the verdict", lambda: sum(
             "another instance also fails" in one.output() for one in self.instances.values()) == 3, ROLLOUT_LIMIT)
+        eventually("the status does not advise to undo the rotation", lambda: [False] == [
+            "working_version" in entry["details"] for entry in self.leader.get("/status")["entries"]
+            if entry["type"] == "service-unhealthy"], 15)
         self.start_database()
         self.assert_only_one_has_fallen_back()
 
