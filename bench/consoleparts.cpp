@@ -5,8 +5,8 @@
 // code is 1 if a limit is missed, and 2 if something could not be measured. README.md has the commands.
 
 #include "charts/plots/clusterhistory.h"
+#include "charts/plots/nodeplots.h"
 #include "charts/plots/timeplot.h"
-#include "charts/plots/timeplots.h"
 #include "client/catalog/catalog.h"
 #include "client/catalog/statuswatch.h"
 #include "client/transport/clusterclient.h"
@@ -187,19 +187,20 @@ void measureLongPolling()
     report("a PUT until long polling reports it, ms", 1'000, measureChange(rest, changes));
 }
 
-/// Returns ten minutes of 30 members, with one sample per second.
+constexpr qint64 historyEndMs = 1'795'000'000'000;
+
+/// Returns ten minutes of one node, with one sample per second.
 ClusterHistory busyHistory()
 {
-    ClusterStatus cluster{u"nesoi"_s, "0", "0"};
-    for (int i = 0; i < 30; ++i)
-        cluster.members << MemberStatus{.id = QByteArray::number(i), .address = u"10.2.2.%1:6553"_s.arg(i + 2)};
     ClusterHistory history;
     for (qint64 i = 0; i <= 600; ++i) {
-        for (qsizetype k = 0; k < cluster.members.size(); ++k) {
-            cluster.members[k].phi = static_cast<double>((i * 7919 + k * 104729) % 100) / 25;
-            cluster.members[k].comparedAgoS = static_cast<double>((i * 31 + k * 17) % 50) / 10;
-        }
-        history.add(cluster, static_cast<double>(i % 40), 1'795'000'000'000 + i * 1000);
+        const auto value = static_cast<double>(i * 7919 % 100);
+        const qint64 nowMs = historyEndMs - (600 - i) * 1000;
+        history.addLoad("node",
+                        {NodeMetrics{.memoryBytes = value * 1e6, .fileBytes = value * 1e5},
+                         NodeCounters{.requests = value, .errors = value / 4, .replicated = value}},
+                        nowMs);
+        history.addWrites(value, nowMs);
     }
     return history;
 }
@@ -207,9 +208,10 @@ ClusterHistory busyHistory()
 void measurePlots()
 {
     const ClusterHistory history = busyHistory();
-    TimePlots plots;
+    NodePlots plots;
+    TimePlot *writes = plots.plot(NodePlots::Writes);
     plots.resize(1000, 700);
-    plots.setHistory(history, history.newestMs());
+    plots.setHistory(history, "node", historyEndMs);
     plots.show();
     QCoreApplication::processEvents();
     QImage image(plots.size(), QImage::Format_ARGB32_Premultiplied);
@@ -223,14 +225,14 @@ void measurePlots()
         }
         return (threadMs() - before) / steps;
     };
-    const auto update = [&](int step) { plots.setHistory(history, history.newestMs() + step * 1000); };
-    const auto moveCrosshair = [&, corner = plots.phi()->scale().area.topLeft()](int step) {
+    const auto update = [&](int step) { plots.setHistory(history, "node", historyEndMs + step * 1000); };
+    const auto moveCrosshair = [&, corner = writes->scale().area.topLeft()](int step) {
         const QPointF place = corner + QPointF(10.0 + step * 10, 20);
-        QMouseEvent move(QEvent::MouseMove, place, plots.phi()->mapToGlobal(place), Qt::NoButton, Qt::NoButton, {});
-        QCoreApplication::sendEvent(plots.phi(), &move);
+        QMouseEvent move(QEvent::MouseMove, place, writes->mapToGlobal(place), Qt::NoButton, Qt::NoButton, {});
+        QCoreApplication::sendEvent(writes, &move);
     };
     const QByteArray method = ", scale " + QByteArray::number(plots.devicePixelRatio()) + ", mean of 20, ms of CPU";
-    report("an update of the plots of 30 members" + method, 250, meanMs(update));
+    report("an update of the plots of a node" + method, 250, meanMs(update));
     report("a move of their crosshair" + method, 100, meanMs(moveCrosshair));
 }
 

@@ -127,21 +127,9 @@ QColor ChartTheme::phi(double value) const
 
 QColor ChartTheme::series(int index) const
 {
-    static constexpr std::array<QRgb, 8> lightColors{0x0072b2, 0xb85000, 0x007a5a, 0xa8487f,
-                                                     0x3f3fa0, 0x8a6d00, 0x2b8fc0, 0x5f5f5f};
-    static constexpr std::array<QRgb, 8> darkColors{0x5fb4ee, 0xf29150, 0x41cfa0, 0xe59ac4,
-                                                    0xa6a6ff, 0xe6cf5a, 0x8ad6f5, 0xb9b9b9};
-    const auto colors = static_cast<int>(lightColors.size());
-    const QColor base(isDark ? darkColors.at(static_cast<size_t>(index % colors))
-                             : lightColors.at(static_cast<size_t>(index % colors)));
-    switch (index / colors % 3) {
-    case 0:
-        return base;
-    case 1:
-        return mixed(base, text, 0.28);
-    default:
-        return mixed(base, text, 0.56);
-    }
+    if (index == 0)
+        return QColor(isDark ? 0x5fb4ee : 0x0072b2);
+    return QColor(isDark ? 0xf29150 : 0xb85000);
 }
 
 } // namespace nesoi

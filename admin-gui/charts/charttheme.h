@@ -39,8 +39,7 @@ struct ChartTheme {
     [[nodiscard]] QColor phi(double value) const;
     static constexpr double alarmPhi = 8; ///< At this value, a member has almost certainly failed.
 
-    /// Returns the colour of a line in a plot. The first eight are distinguishable for colour-blind users (after Okabe
-    /// and Ito 2008). The next ones are variations of them.
+    /// Returns the colour of the first or the second line in a plot. Colour-blind users can tell them apart.
     [[nodiscard]] QColor series(int index) const;
 };
 

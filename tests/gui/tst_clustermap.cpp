@@ -265,12 +265,9 @@ void ClusterMapTest::textsHaveEnoughContrast()
             QVERIFY2(contrast(text, ground) >= 4.5, qPrintable(text.name() + u" on "_s + ground.name()));
     }
     QVERIFY(contrast(theme.accent, theme.onAccent) >= 4.5);
-    for (int i = 0; i < 30; ++i)
-        QVERIFY2(contrast(theme.series(i), theme.window) >= 3, qPrintable(QString::number(i)));
-    for (int i = 0; i < 8; ++i) {
-        for (int k = 0; k < i; ++k)
-            QVERIFY(difference(theme.series(i), theme.series(k)) > 0.05);
-    }
+    for (const int line : {0, 1})
+        QVERIFY(contrast(theme.series(line), theme.window) >= 3);
+    QVERIFY(difference(theme.series(0), theme.series(1)) > 0.05);
 }
 
 void ClusterMapTest::islandsKeepTheirShape()

@@ -196,11 +196,11 @@ void MembersPageTest::plotsTheLoadOfTheSelectedNode()
 {
     Shown shown(2);
     QVERIFY(shown.isReady());
-    shown.showTab(MembersPage::NodePlotsTab);
+    shown.showTab(MembersPage::PlotsTab);
     const auto *state = shown.page().findChild<QLabel *>(u"loadState"_s);
     QVERIFY(state->isVisible()); // No member is selected.
     shown.clickRow(1);
-    shown.showTab(MembersPage::NodePlotsTab);
+    shown.showTab(MembersPage::PlotsTab);
     QVERIFY(!state->isVisible());
     const TimePlot &requests = *shown.page().findChild<NodePlots *>()->plot(NodePlots::Requests);
     const auto samples = [&] { return requests.content().series.value(0).samples; };
@@ -224,7 +224,7 @@ void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
     QVERIFY(waitFor([&] { return window.connectionState().token == u"shop"_s; }));
     window.open(placeOfMember(fixture.console().client().status().self));
     auto &page = *window.findChild<MembersPage *>();
-    page.findChild<QTabWidget *>()->setCurrentIndex(MembersPage::NodePlotsTab);
+    page.findChild<QTabWidget *>()->setCurrentIndex(MembersPage::PlotsTab);
     const auto *state = page.findChild<QLabel *>(u"loadState"_s);
     QVERIFY(waitFor([&] { return state->text().contains(u"/metrics"_s); }));
     QVERIFY(!state->isVisible()); // The text of the node is meant for programs.
@@ -245,8 +245,6 @@ void MembersPageTest::showsDeadMembers()
     }));
     QCOMPARE(shown.detailed(), shown.shownAddress(2));
     shown.fixture().picture(u"members-dead"_s);
-    shown.showTab(MembersPage::ClusterPlotsTab);
-    shown.fixture().picture(u"members-plots"_s);
 
     QVERIFY(click(shown.page(), u"removeNode"_s));
     auto *dialog = openDialog<QDialog>(shown.page());

@@ -4,16 +4,10 @@
 #include "charts/plots/clusterhistory.h"
 #include "charts/plots/nodeplots.h"
 #include "charts/plots/plotscale.h"
-#include "charts/plots/serieslegend.h"
 #include "charts/plots/timeplot.h"
-#include "charts/plots/timeplots.h"
+#include "client/transport/clusterstatus.h"
 
-#include <QCheckBox>
 #include <QMouseEvent>
-#include <QPushButton>
-#include <QScrollArea>
-#include <QScrollBar>
-#include <QSignalSpy>
 #include <QtTest>
 
 namespace tst_plots
@@ -43,20 +37,34 @@ ClusterStatus clusterOf(int count)
     return cluster;
 }
 
-/// Returns a history with one sample per second and different values for each member. The default is ten minutes.
-ClusterHistory busyHistory(int members, qint64 seconds = 600)
+constexpr auto node = "1000";
+
+NodeLoad loadWith(double requests, double errors = 1)
+{
+    return {.metrics = NodeMetrics{.memoryBytes = 5e7, .fileBytes = 2e6},
+            .perSecond = NodeCounters{.requests = requests, .errors = errors, .replicated = 3}};
+}
+
+/// Returns a history with one sample per second. The default is ten minutes.
+ClusterHistory busyHistory(qint64 seconds = 600)
 {
     ClusterHistory history;
-    ClusterStatus cluster = clusterOf(members);
     for (qint64 i = 0; i <= seconds; ++i) {
-        for (int k = 0; k < members; ++k) {
-            cluster.members[k].phi = static_cast<double>((i * 7919 + k * 104729) % 100) / 25;
-            cluster.members[k].comparedAgoS = static_cast<double>((i * 31 + k * 17) % 50) / 10;
-        }
-        history.add(cluster, static_cast<double>(i % 40), start + i * second);
+        history.addLoad(node, loadWith(static_cast<double>(i % 25)), start + i * second);
+        history.addWrites(static_cast<double>(i % 40), start + i * second);
     }
     return history;
 }
+
+/// The plots of a history, which end ten minutes after its start.
+struct ShownPlots : NodePlots {
+    explicit ShownPlots(const ClusterHistory &history)
+    {
+        resize(800, 600);
+        setHistory(history, node, start + 10 * minute);
+        show();
+    }
+};
 
 QList<Sample> samples(std::initializer_list<double> values)
 {
@@ -84,10 +92,7 @@ private Q_SLOTS:
     void historyKeepsTenMinutes();
     void historyIsLimited();
     void historyRemovesOldMembers();
-    void historyKeepsTheLoadOfMembers();
     void unknownValuesAreGaps();
-
-    void unknownComparisonsAreGaps();
 
     void scalesEndAtRoundNumbers_data();
     void scalesEndAtRoundNumbers();
@@ -98,13 +103,8 @@ private Q_SLOTS:
     void crosshairShowsTheValues();
     void plotsShareTheCrosshair();
     void keysMoveTheCrosshair();
-    void legendHidesLines();
-    void legendHighlightsLines();
-    void membersKeepTheirColors();
-    void longLegendScrolls();
-    void plotsScrollInASmallWindow();
+    void plotsFollowTheTime();
     void plotsAlignTheirNumbers();
-    void hiddenPlotsAreNotUpdated();
 
     void memberLagsAfterAMinute();
     void singleMemberDoesNotLag();
@@ -112,101 +112,59 @@ private Q_SLOTS:
 
 void PlotsTest::historyKeepsTenMinutes()
 {
-    const ClusterHistory history = busyHistory(2, 3000);
-    const QList<TimeSeries> phi = history.phi();
-    QCOMPARE(phi.size(), 2);
-    QCOMPARE(phi.first().name, u"10.2.2.2:6553"_s);
-    const qint64 oldest = history.newestMs() - 10 * minute;
-    // Includes one sample before the visible time, so that the line begins at the edge.
-    QCOMPARE(phi.first().samples.size(), 602);
-    QVERIFY(phi.first().samples.at(1).atMs >= oldest);
-    QCOMPARE(phi.first().samples.last().atMs, start + 3000 * second);
-    QCOMPARE(history.writes().size(), 602);
+    const ClusterHistory history = busyHistory(3000);
+    const LoadSamples load = history.loadOf(node);
+    QCOMPARE(load.memory.last().value, 50.0);
+    for (const QList<Sample> &line : {history.writes(), load.memory, load.replicated}) {
+        // Includes one sample before the visible time, so that the line begins at the edge.
+        QCOMPARE(line.size(), 602);
+        QCOMPARE(line.at(1).atMs, start + 2400 * second);
+        QCOMPARE(line.last().atMs, start + 3000 * second);
+    }
 }
 
 void PlotsTest::historyIsLimited()
 {
     ClusterHistory history;
-    const ClusterStatus cluster = clusterOf(1);
     for (qint64 i = 0; i < 100'000; ++i)
-        history.add(cluster, 1.0, start + i * 10);
-    QVERIFY(history.phi().first().samples.size() <= 1230);
+        history.addWrites(1.0, start + i * 10);
     QVERIFY(history.writes().size() <= 1230);
     QCOMPARE(history.writes().last().atMs, start + 99'999 * 10);
 
     for (qint64 i = 0; i < 100'000; ++i)
-        history.addGap(start + 1'000'000 + i);
+        history.addWrites({}, start + 1'000'000 + i);
     QVERIFY(history.writes().size() <= 1231);
 }
 
 void PlotsTest::historyRemovesOldMembers()
 {
     ClusterHistory history;
-    history.add(clusterOf(3), {}, start);
-    history.add(clusterOf(2), {}, start + second);
-    QCOMPARE(history.phi().size(), 3);
-    QVERIFY(!history.phi().last().samples.last().isKnown()); // The line ends when the member disappears.
-    history.add(clusterOf(2), {}, start + 11 * minute);
-    QCOMPARE(history.phi().size(), 2);
-}
-
-void PlotsTest::historyKeepsTheLoadOfMembers()
-{
-    ClusterHistory history;
-    const NodeLoad load{.metrics = NodeMetrics{.memoryBytes = 5e7, .fileBytes = 2e6},
-                        .perSecond = NodeCounters{.requests = 20, .errors = 1, .replicated = 3}};
-    history.addLoad(idOf(0), load, start); // Unknown.
-    QCOMPARE(history.loadOf(idOf(0)), LoadSamples());
-    for (qint64 i = 0; i < 2000; i += 2) {
-        history.add(clusterOf(1), {}, start + i * second);
-        history.addLoad(idOf(0), load, start + i * second);
-    }
-    const LoadSamples samples = history.loadOf(idOf(0));
-    QCOMPARE(samples.memory.size(), 302);
-    QCOMPARE(samples.memory.last().value, 50.0);
-    QCOMPARE(samples.replicated.size(), 302);
-
-    NodePlots plots;
-    plots.setSamples(samples, history.newestMs());
-    plots.plot(NodePlots::Requests)->setCrosshair(history.newestMs());
-    QCOMPARE(plots.plot(NodePlots::Requests)->crosshairValues().size(), 2);
-    QVERIFY(plots.plot(NodePlots::Requests)->crosshairValues().last().endsWith(u"1.0"_s));
+    history.addLoad(node, loadWith(1), start);
+    history.addWrites({}, start + 9 * minute);
+    QCOMPARE(history.loadOf(node).memory.size(), 1);
+    history.addWrites({}, start + 11 * minute);
+    QCOMPARE(history.loadOf(node), LoadSamples());
 }
 
 void PlotsTest::unknownValuesAreGaps()
 {
     ClusterHistory history;
-    history.add(clusterOf(1), 5.0, start);
-    history.addGap(start + second);
-    history.addGap(start + 2 * second);
-    history.add(clusterOf(1), {}, start + 60 * second);
-    const QList<Sample> phi = history.phi().first().samples;
-    QCOMPARE(phi.size(), 3);
-    QVERIFY(!phi.at(1).isKnown());
-    QVERIFY(phi.at(2).isKnown());
-    QVERIFY(sampleAt(phi, start + 500).isKnown());
-    QVERIFY(!sampleAt(phi, start + 30 * second).isKnown());
-    QVERIFY(!sampleAt(phi, start - 1).isKnown());
-    QVERIFY(!sampleAt(phi, start + 66 * second).isKnown()); // The last sample is too old to be valid at this time.
+    history.addWrites(5.0, start);
+    history.addWrites({}, start + second);
+    history.addWrites({}, start + 2 * second);
+    history.addWrites(6.0, start + 60 * second);
+    const QList<Sample> writes = history.writes();
+    QCOMPARE(writes.size(), 3);
+    QVERIFY(!writes.at(1).isKnown());
+    QVERIFY(writes.at(2).isKnown());
+    QVERIFY(sampleAt(writes, start + 500).isKnown());
+    QVERIFY(!sampleAt(writes, start + 30 * second).isKnown());
+    QVERIFY(!sampleAt(writes, start - 1).isKnown());
+    QVERIFY(!sampleAt(writes, start + 66 * second).isKnown()); // The last sample is too old to be valid at this time.
 
     const QList<Sample> rare{{start, 1}, {start + 30 * second, 2}};
     QVERIFY(sampleAt(rare, start + 20 * second, 60 * second).isKnown());
     QVERIFY(!sampleAt(rare, start + 50 * second, 60 * second).isKnown());
-}
-
-void PlotsTest::unknownComparisonsAreGaps()
-{
-    ClusterHistory history;
-    ClusterStatus cluster = clusterOf(3);
-    cluster.members[1].comparedAgoS.reset();
-    history.add(cluster, {}, start);
-    QCOMPARE(history.compared().at(0).samples.last().value, 1.5);
-    QVERIFY(history.compared().at(1).samples.isEmpty());
-    cluster.members[0].state = State::Dead;
-    cluster.members[1].comparedAgoS = 70;
-    history.add(cluster, {}, start + second);
-    QVERIFY(!history.compared().at(0).samples.last().isKnown());
-    QCOMPARE(history.compared().at(1).samples.last().value, 70.0);
 }
 
 void PlotsTest::scalesEndAtRoundNumbers_data()
@@ -269,174 +227,67 @@ void PlotsTest::constantValuesAreOneLine()
 
 void PlotsTest::crosshairShowsTheValues()
 {
-    TimePlots plots;
-    plots.resize(800, 600);
     ClusterHistory history;
-    ClusterStatus cluster = clusterOf(2);
-    cluster.members[0].phi = 0.31;
-    cluster.members[1].phi = 4.5;
-    history.add(cluster, 7.0, start);
-    history.addGap(start + 10 * second);
-    plots.setHistory(history, start + minute);
-    plots.show();
+    history.addLoad(node, loadWith(4.5, 0.31), start);
+    history.addWrites(7.0, start);
+    const ShownPlots plots(history);
 
-    TimePlot *phi = plots.phi();
-    const PlotScale scale = phi->scale();
-    moveMouse(*phi, {scale.x(start + 2 * second), scale.area.center().y()});
-    const QStringList values = phi->crosshairValues();
+    TimePlot &requests = *plots.plot(NodePlots::Requests);
+    const PlotScale scale = requests.scale();
+    moveMouse(requests, {scale.x(start + 2 * second), scale.area.center().y()});
+    const QStringList values = requests.crosshairValues();
     QCOMPARE(values.size(), 2);
-    QVERIFY(values.at(0).contains(u"10.2.2.3:6553"_s)); // The greatest value comes first.
-    QVERIFY(values.at(0).endsWith(u"4.5"_s));
+    QVERIFY(values.at(0).contains(u"all"_s) && values.at(0).endsWith(u"4.5"_s)); // The greatest value comes first.
     QVERIFY(values.at(1).endsWith(u"0.3"_s));
-    QVERIFY(plots.writes()->crosshairValues().first().endsWith(u"7.0"_s));
+    QVERIFY(plots.plot(NodePlots::Writes)->crosshairValues().first().endsWith(u"7.0"_s));
 
-    moveMouse(*phi, {scale.x(start + 30 * second), scale.area.center().y()});
-    QVERIFY(phi->crosshairValues().isEmpty()); // There is a gap at this time.
+    moveMouse(requests, {scale.x(start + 30 * second), scale.area.center().y()});
+    QVERIFY(requests.crosshairValues().isEmpty()); // There is a gap at this time.
 }
 
 void PlotsTest::plotsShareTheCrosshair()
 {
-    TimePlots plots;
-    plots.resize(800, 600);
-    plots.setHistory(busyHistory(3), start + 10 * minute);
-    plots.show();
-    moveMouse(*plots.compared(), plots.compared()->scale().area.center());
-    QVERIFY(plots.compared()->crosshair());
-    QCOMPARE(plots.phi()->crosshair(), plots.compared()->crosshair());
-    QCOMPARE(plots.writes()->crosshair(), plots.compared()->crosshair());
+    const ShownPlots plots(busyHistory());
+    TimePlot &memory = *plots.plot(NodePlots::Memory);
+    moveMouse(memory, memory.scale().area.center());
+    QVERIFY(memory.crosshair());
+    QCOMPARE(plots.plot(NodePlots::Writes)->crosshair(), memory.crosshair());
     QEvent leave(QEvent::Leave);
-    QCoreApplication::sendEvent(plots.compared(), &leave);
-    QVERIFY(!plots.phi()->crosshair());
+    QCoreApplication::sendEvent(&memory, &leave);
+    QVERIFY(!plots.plot(NodePlots::Writes)->crosshair());
 }
 
 void PlotsTest::keysMoveTheCrosshair()
 {
-    TimePlots plots;
-    plots.resize(800, 600);
-    plots.setHistory(busyHistory(3), start + 10 * minute);
-    plots.show();
-    QTest::keyClick(plots.phi(), Qt::Key_Left);
-    QCOMPARE(plots.phi()->crosshair(), std::optional(start + 10 * minute - 5 * second));
-    QVERIFY(plots.phi()->accessibleDescription().contains(u"10.2.2.2:6553"_s));
-    QTest::keyClick(plots.phi(), Qt::Key_Right);
-    QTest::keyClick(plots.phi(), Qt::Key_Right);
-    QCOMPARE(plots.phi()->crosshair(), std::optional(start + 10 * minute));
-    QTest::keyClick(plots.phi(), Qt::Key_Home);
-    QCOMPARE(plots.writes()->crosshair(), std::optional(start));
-    QTest::keyClick(plots.phi(), Qt::Key_Escape);
-    QVERIFY(!plots.phi()->crosshair());
+    const ShownPlots plots(busyHistory());
+    TimePlot *requests = plots.plot(NodePlots::Requests);
+    QTest::keyClick(requests, Qt::Key_Left);
+    QCOMPARE(requests->crosshair(), std::optional(start + 10 * minute - 5 * second));
+    QVERIFY(requests->accessibleDescription().contains(u"failed (5xx)"_s));
+    QTest::keyClick(requests, Qt::Key_Right);
+    QTest::keyClick(requests, Qt::Key_Right);
+    QCOMPARE(requests->crosshair(), std::optional(start + 10 * minute));
+    QTest::keyClick(requests, Qt::Key_Home);
+    QCOMPARE(plots.plot(NodePlots::Writes)->crosshair(), std::optional(start));
+    QTest::keyClick(requests, Qt::Key_Escape);
+    QVERIFY(!requests->crosshair());
 }
 
-void PlotsTest::legendHidesLines()
+void PlotsTest::plotsFollowTheTime()
 {
-    TimePlots plots;
-    plots.resize(800, 600);
-    plots.setHistory(busyHistory(3), start + 10 * minute);
-    plots.show();
-    const QList<QCheckBox *> boxes = plots.legend()->findChildren<QCheckBox *>();
-    QCOMPARE(boxes.size(), 3);
-    auto *showAll = plots.legend()->findChild<QPushButton *>();
-    QVERIFY(!showAll->isVisible());
-    QTest::keyClick(boxes.at(1), Qt::Key_Space);
-    QCOMPARE(plots.phi()->content().hidden, QSet<QByteArray>{idOf(1)});
-    QCOMPARE(plots.compared()->content().hidden, QSet<QByteArray>{idOf(1)});
-    plots.phi()->setCrosshair(start + 5 * minute);
-    QCOMPARE(plots.phi()->crosshairValues().size(), 2);
-
-    // The member stays hidden after an update.
-    plots.setHistory(busyHistory(3, 610), start + 10 * minute + 10 * second);
-    QCOMPARE(plots.phi()->content().hidden, QSet<QByteArray>{idOf(1)});
-    QVERIFY(!boxes.at(1)->isChecked());
-
-    QVERIFY(showAll->isVisible());
-    QTest::mouseClick(showAll, Qt::LeftButton);
-    QVERIFY(plots.phi()->content().hidden.isEmpty());
-    QVERIFY(boxes.at(1)->isChecked());
-    QVERIFY(!showAll->isVisible());
-}
-
-void PlotsTest::legendHighlightsLines()
-{
-    TimePlots plots;
-    plots.resize(800, 600);
-    plots.setHistory(busyHistory(3), start + 10 * minute);
-    plots.show();
-    const QList<QCheckBox *> boxes = plots.legend()->findChildren<QCheckBox *>();
-    QEnterEvent enter({}, {}, {});
-    QCoreApplication::sendEvent(boxes.at(2), &enter);
-    QCOMPARE(plots.phi()->content().highlighted, idOf(2));
-    plots.phi()->setCrosshair(start + 5 * minute);
-    QVERIFY(plots.phi()->crosshairValues().first().contains(u"10.2.2.4:6553"_s));
-    QEvent leave(QEvent::Leave);
-    QCoreApplication::sendEvent(boxes.at(2), &leave);
-    QVERIFY(plots.phi()->content().highlighted.isEmpty());
-}
-
-void PlotsTest::membersKeepTheirColors()
-{
-    TimePlots plots;
-    plots.resize(800, 600);
-    plots.show();
-    ClusterHistory history;
-    ClusterStatus cluster = clusterOf(3);
-    cluster.members.removeAt(1);
-    history.add(cluster, {}, start);
-    plots.setHistory(history, start);
-    QCOMPARE(plots.phi()->content().colors, (QList<int>{0, 1}));
-    history.add(clusterOf(3), {}, start + second); // A member joins whose row is between the two others.
-    plots.setHistory(history, start + second);
-    QCOMPARE(plots.phi()->content().colors, (QList<int>{0, 2, 1}));
-}
-
-void PlotsTest::longLegendScrolls()
-{
-    for (const int members : {1, 7, 100}) {
-        TimePlots plots;
-        plots.resize(800, 600);
-        plots.show();
-        plots.setHistory(busyHistory(members, 2), start + 10 * second);
-        QCoreApplication::sendPostedEvents();
-        QCOMPARE(plots.height(), 600); // The plots do not become higher than the available space.
-        auto *area = plots.findChild<QScrollArea *>();
-        QVERIFY(area->height() >= plots.legend()->findChild<QCheckBox *>()->height());
-        QVERIFY(area->height() < 130);
-        QCOMPARE(area->verticalScrollBar()->isVisible(), members == 100);
-        QVERIFY(plots.phi()->height() > 90);
-    }
-}
-
-void PlotsTest::plotsScrollInASmallWindow()
-{
-    TimePlots plots;
-    plots.resize(800, 600);
-    plots.show();
-    plots.setHistory(busyHistory(1, 10), start + 10 * second);
-    QCOMPARE(plots.writes()->scale().toMs, start + 10 * second);
-    QCOMPARE(plots.writes()->scale().fromMs, start + 10 * second - 10 * minute);
-    plots.setHistory(busyHistory(1, 11), start + 11 * second);
-    QCOMPARE(plots.writes()->scale().toMs, start + 11 * second);
+    ShownPlots plots(busyHistory());
+    plots.setHistory(busyHistory(601), node, start + 601 * second);
+    QCOMPARE(plots.plot(NodePlots::Writes)->scale().fromMs, start + second);
+    QCOMPARE(plots.plot(NodePlots::Writes)->scale().toMs, start + 601 * second);
 }
 
 void PlotsTest::plotsAlignTheirNumbers()
 {
-    TimePlots plots;
-    plots.resize(800, 600);
     ClusterHistory history;
-    history.add(clusterOf(1), 1'234'567.0, start);
-    plots.setHistory(history, start);
-    plots.show();
-    QCOMPARE(plots.phi()->scale().area.left(), plots.compared()->scale().area.left());
-    QCOMPARE(plots.writes()->scale().area.left(), plots.compared()->scale().area.left());
-    QVERIFY(plots.phi()->scale().area.left() > 50);
-}
-
-void PlotsTest::hiddenPlotsAreNotUpdated()
-{
-    TimePlots plots;
-    plots.setHistory(busyHistory(3), start + 10 * minute);
-    QVERIFY(plots.phi()->content().series.isEmpty());
-    plots.show();
-    QCOMPARE(plots.phi()->content().series.size(), 3);
+    history.addWrites(1'234'567.0, start);
+    const ShownPlots plots(history);
+    QCOMPARE(plots.plot(NodePlots::Memory)->scale().area.left(), plots.plot(NodePlots::Writes)->scale().area.left());
+    QVERIFY(plots.plot(NodePlots::Memory)->scale().area.left() > 50);
 }
 
 void PlotsTest::memberLagsAfterAMinute()

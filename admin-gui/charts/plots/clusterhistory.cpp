@@ -3,6 +3,8 @@
 
 #include "clusterhistory.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -21,12 +23,6 @@ void append(QList<Sample> &samples, const Sample &sample)
         samples << sample;
 }
 
-void appendGap(QList<Sample> &samples, qint64 nowMs)
-{
-    if (!samples.isEmpty() && samples.last().isKnown())
-        samples << Sample{nowMs};
-}
-
 /// Removes old samples, except the newest of them, so that the line begins at the edge of the plot.
 void dropOlder(QList<Sample> &samples, qint64 thanMs)
 {
@@ -36,39 +32,22 @@ void dropOlder(QList<Sample> &samples, qint64 thanMs)
 
 } // namespace
 
-void ClusterHistory::add(const ClusterStatus &cluster, std::optional<double> writesPerSecond, qint64 nowMs)
+void ClusterHistory::addWrites(std::optional<double> perSecond, qint64 nowMs)
 {
     m_newestMs = std::max(m_newestMs, nowMs);
-    for (const MemberStatus &member : cluster.members) {
-        Track &track = m_tracks[member.id];
-        track.address = member.address;
-        append(track.phi, {m_newestMs, member.phi});
-        if (member.comparedAgoS && cluster.comparisonOf(member) != Comparison::NotNeeded)
-            append(track.compared, {m_newestMs, *member.comparedAgoS});
-        else
-            appendGap(track.compared, m_newestMs);
-    }
-    if (writesPerSecond)
-        append(m_writes, {m_newestMs, *writesPerSecond});
-    else
-        appendGap(m_writes, m_newestMs);
-    // Lines of former members end here.
-    for (Track &track : m_tracks) {
-        if (track.phi.last().atMs == m_newestMs)
-            continue;
-        appendGap(track.phi, m_newestMs);
-        appendGap(track.compared, m_newestMs);
-    }
+    if (perSecond)
+        append(m_writes, {m_newestMs, *perSecond});
+    else if (!m_writes.isEmpty() && m_writes.last().isKnown())
+        m_writes << Sample{m_newestMs};
     removeOldSamples();
 }
 
 void ClusterHistory::addLoad(const QByteArray &member, const NodeLoad &load, qint64 nowMs)
 {
-    const auto track = m_tracks.find(member);
-    if (track == m_tracks.end() || !load.metrics)
+    if (!load.metrics)
         return;
     constexpr double megabyte = 1e6;
-    LoadSamples &samples = track->load;
+    LoadSamples &samples = m_loads[member];
     append(samples.memory, {nowMs, load.metrics->memoryBytes / megabyte});
     append(samples.file, {nowMs, load.metrics->fileBytes / megabyte});
     if (!load.perSecond)
@@ -78,37 +57,15 @@ void ClusterHistory::addLoad(const QByteArray &member, const NodeLoad &load, qin
     append(samples.replicated, {nowMs, load.perSecond->replicated});
 }
 
-void ClusterHistory::addGap(qint64 nowMs)
-{
-    m_newestMs = std::max(m_newestMs, nowMs);
-    for (Track &track : m_tracks) {
-        appendGap(track.phi, m_newestMs);
-        appendGap(track.compared, m_newestMs);
-    }
-    appendGap(m_writes, m_newestMs);
-    removeOldSamples();
-}
-
 void ClusterHistory::removeOldSamples()
 {
     const qint64 oldest = m_newestMs - std::chrono::milliseconds(span).count();
     dropOlder(m_writes, oldest);
-    for (auto track = m_tracks.begin(); track != m_tracks.end();) {
-        dropOlder(track->phi, oldest);
-        dropOlder(track->compared, oldest);
-        LoadSamples &load = track->load;
+    for (LoadSamples &load : m_loads) {
         for (QList<Sample> *samples : {&load.memory, &load.file, &load.requests, &load.errors, &load.replicated})
             dropOlder(*samples, oldest);
-        track = track->phi.last().atMs < oldest ? m_tracks.erase(track) : std::next(track);
     }
-}
-
-QList<TimeSeries> ClusterHistory::series(QList<Sample> Track::*samples) const
-{
-    QList<TimeSeries> list;
-    for (auto track = m_tracks.begin(); track != m_tracks.end(); ++track)
-        list << TimeSeries{track.key(), track->address, (*track).*samples};
-    return list;
+    m_loads.removeIf([oldest](const auto &member) { return member.value().memory.last().atMs < oldest; });
 }
 
 } // namespace nesoi

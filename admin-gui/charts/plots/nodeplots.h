@@ -14,8 +14,8 @@ namespace nesoi
 
 class TimePlot;
 
-/// Plots of the load of one node in the last ten minutes: memory, data file, requests and replication. They share a
-/// time axis and a crosshair.
+/// Plots of the last ten minutes: the writes of the cluster, and the memory, data file, requests and replication of one
+/// node. They share a time axis and a crosshair.
 class NodePlots : public QWidget
 {
     Q_OBJECT
@@ -24,9 +24,9 @@ public:
     explicit NodePlots(QWidget *parent = nullptr);
 
     /// nowMs: the time at the right edge of the plots.
-    void setSamples(const LoadSamples &samples, qint64 nowMs);
+    void setHistory(const ClusterHistory &history, const QByteArray &member, qint64 nowMs);
 
-    enum Plot : quint8 { Memory, File, Requests, Replication, PlotCount };
+    enum Plot : quint8 { Memory, File, Requests, Replication, Writes, PlotCount };
     [[nodiscard]] TimePlot *plot(Plot plot) const { return m_plots.at(plot); }
 
 private:

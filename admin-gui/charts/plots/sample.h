@@ -22,10 +22,10 @@ struct Sample {
     bool operator==(const Sample &) const = default;
 };
 
-/// The samples of one member, or of the cluster.
+/// The samples of one line in a plot.
 struct TimeSeries {
-    QByteArray key; ///< Id of the member.
-    QString name; ///< Name for the user: the address of the member.
+    QByteArray key;
+    QString name; ///< Name for the user.
     QList<Sample> samples{}; ///< Ordered by time.
 
     bool operator==(const TimeSeries &) const = default;

@@ -13,8 +13,8 @@
 #include <QPainter>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
+#include <functional>
 
 namespace nesoi
 {
@@ -23,8 +23,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-
-constexpr qsizetype maxRows = 6; // Maximum number of values next to the crosshair.
 
 /// Draws each segment as a line of its own. QPainter is up to a hundred times slower with a path, because it first
 /// computes its outline. The square ends of the lines close the corners.
@@ -99,8 +97,6 @@ double TimePlot::highest() const
 {
     double highest = 0;
     for (const TimeSeries &series : m_content.series) {
-        if (m_content.hidden.contains(series.key))
-            continue;
         for (const Sample &sample : series.samples) {
             if (sample.isKnown() && sample.atMs >= m_content.fromMs)
                 highest = std::max(highest, sample.value);
@@ -152,14 +148,10 @@ QList<TimePlot::Reading> TimePlot::readings() const
     for (qsizetype i = 0; i < m_content.series.size(); ++i) {
         const TimeSeries &series = m_content.series.at(i);
         const Sample sample = sampleAt(series.samples, *m_crosshair, m_content.maxGapMs);
-        if (sample.isKnown() && !m_content.hidden.contains(series.key))
+        if (sample.isKnown())
             readings << Reading{i, sample.value};
     }
-    std::stable_sort(readings.begin(), readings.end(), [&](const Reading &a, const Reading &b) {
-        const auto isPicked
-            = [&](const Reading &reading) { return m_content.series.at(reading.series).key == m_content.highlighted; };
-        return isPicked(a) != isPicked(b) ? isPicked(a) : a.value > b.value;
-    });
+    std::ranges::stable_sort(readings, std::greater(), &Reading::value);
     return readings;
 }
 
@@ -317,26 +309,14 @@ void TimePlot::paintLines(QPainter &painter, const PlotScale &scale, const Chart
     painter.save();
     painter.setClipRect(scale.area.adjusted(0, -2, 0, 2));
     bool nothing = true;
-    const bool picked = !m_content.highlighted.isEmpty();
-    // The highlighted line is drawn last, so that it is on top.
-    for (const bool top : {false, true}) {
-        for (qsizetype i = 0; i < m_content.series.size(); ++i) {
-            const TimeSeries &series = m_content.series.at(i);
-            const bool isTop = picked && series.key == m_content.highlighted;
-            if (isTop != top || m_content.hidden.contains(series.key))
-                continue;
-            QColor color = colorOf(i, theme);
-            if (picked && !isTop) // Opaque, because overlapping segments of a translucent line would be visible.
-                color = mixed(theme.window, color, 0.18);
-            for (const QPolygonF &line : scale.lines(series.samples, m_content.maxGapMs)) {
-                nothing = false;
-                if (m_content.colors.isEmpty())
-                    scale.fillBelow(painter, line, color);
-                // With many lines, each is one device pixel wide. This is several times faster.
-                const double width = isTop ? 2.4 : m_content.series.size() > 8 ? 1 / devicePixelRatioF() : 1.6;
-                painter.setPen(QPen(color, width));
-                drawLine(painter, line);
-            }
+    for (qsizetype i = 0; i < m_content.series.size(); ++i) {
+        const QColor color = colorOf(i, theme);
+        for (const QPolygonF &line : scale.lines(m_content.series.at(i).samples, m_content.maxGapMs)) {
+            nothing = false;
+            if (m_content.colors.isEmpty())
+                scale.fillBelow(painter, line, color);
+            painter.setPen(QPen(color, 1.6));
+            drawLine(painter, line);
         }
     }
     painter.restore();
@@ -359,8 +339,7 @@ void TimePlot::paintCrosshair(QPainter &painter, const PlotScale &scale, const C
     painter.drawLine(QPointF(x, scale.area.top()), QPointF(x, scale.area.bottom()));
 
     const QList<Reading> readings = this->readings();
-    const auto listed = std::min(maxRows, readings.size());
-    for (const Reading &reading : readings.first(listed)) {
+    for (const Reading &reading : readings) {
         painter.setPen(QPen(theme.window, 1));
         painter.setBrush(colorOf(reading.series, theme));
         painter.drawEllipse(QPointF(x, scale.y(reading.value)), 3, 3);
@@ -368,26 +347,20 @@ void TimePlot::paintCrosshair(QPainter &painter, const PlotScale &scale, const C
 
     painter.setFont(statusFont(font()));
     const QFontMetricsF metrics(painter.font());
-    const qsizetype room = std::max<qsizetype>(1, static_cast<qsizetype>((height() - 14) / metrics.height()) - 1);
-    const qsizetype rows = std::min(listed, room);
     struct Row {
         QColor color{};
         QString name{};
         QString value{};
     };
     QList<Row> shown{{{}, QLocale().toString(QDateTime::fromMSecsSinceEpoch(*m_crosshair).time(), u"HH:mm:ss"_s), {}}};
-    for (const Reading &reading : readings.first(rows)) {
+    for (const Reading &reading : readings) {
         shown << Row{colorOf(reading.series, theme), MemberTexts::isolated(m_content.series.at(reading.series).name),
                      number(reading.value, m_style.decimals)};
     }
     //: Instead of a value: there is none at this time in a plot
     const QString nothing = tr("not known");
-    //: At the end of a list of values that is too long
-    const QString more = tr("and %Ln more", nullptr, static_cast<int>(readings.size() - rows + 1));
     if (readings.isEmpty())
         shown << Row{{}, nothing, {}};
-    else if (rows < readings.size())
-        shown.last() = {{}, more, {}};
 
     double names = 0;
     double values = 0;

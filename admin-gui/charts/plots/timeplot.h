@@ -7,7 +7,6 @@
 #include "charts/plots/plotscale.h"
 
 #include <QPixmap>
-#include <QSet>
 #include <QWidget>
 
 #include <optional>
@@ -18,7 +17,7 @@ namespace nesoi
 /// A plot of values over time, with gaps and a crosshair that shows the values at a time. The plot is painted only
 /// after a change and then cached, so moving the crosshair is fast.
 ///
-/// Qt Charts cannot show gaps. For 30 lines of ten minutes at 900×220 it needs 25 ms, this class 6 ms.
+/// Qt Charts cannot show gaps.
 ///
 /// Keys: Left and Right move the crosshair, Escape hides it.
 class TimePlot : public QWidget
@@ -32,8 +31,6 @@ public:
         /// Index for ChartTheme::series() for each series. Empty: uses the accent colour and fills the area below the
         /// line.
         QList<int> colors{};
-        QSet<QByteArray> hidden{}; ///< Keys of hidden series.
-        QByteArray highlighted{}; ///< Key of the highlighted series. All others are drawn pale. Empty: none.
         qint64 fromMs = 0;
         qint64 toMs = 1;
         qint64 maxGapMs = maxSampleGapMs; ///< No line joins samples that are further apart.
@@ -62,8 +59,7 @@ public:
 
     void setCrosshair(std::optional<qint64> atMs);
     [[nodiscard]] std::optional<qint64> crosshair() const { return m_crosshair; }
-    /// Returns the values at the crosshair, such as "10.2.2.2:6553: 0.3". The highlighted series is first, then the
-    /// highest value. Hidden series and gaps are left out.
+    /// Returns the values at the crosshair, such as "all: 0.3", the highest first. Gaps are left out.
     [[nodiscard]] QStringList crosshairValues() const;
 
     /// Returns the width that the numbers on the left need. Plots above each other should all use the largest width.

@@ -26,7 +26,7 @@ ClusterRecorder::ClusterRecorder(ClusterClient &client, QObject *parent)
 
 void ClusterRecorder::record()
 {
-    m_history.add(m_client.status(), m_metrics.writesPerSecond(), QDateTime::currentMSecsSinceEpoch());
+    m_history.addWrites(m_metrics.writesPerSecond(), QDateTime::currentMSecsSinceEpoch());
     Q_EMIT updated();
 }
 
@@ -56,7 +56,7 @@ void ClusterRecorder::stateChanged()
     if (m_client.status().members.isEmpty()) // The client has left the cluster.
         m_history.clear();
     else
-        m_history.addGap(QDateTime::currentMSecsSinceEpoch());
+        m_history.addWrites(std::nullopt, QDateTime::currentMSecsSinceEpoch());
     Q_EMIT updated();
 }
 

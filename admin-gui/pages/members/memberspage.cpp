@@ -5,7 +5,6 @@
 
 #include "charts/map/clustermap.h"
 #include "charts/plots/nodeplots.h"
-#include "charts/plots/timeplots.h"
 #include "client/catalog/statuswatch.h"
 #include "client/transport/clusterclient.h"
 #include "editing/places.h"
@@ -83,9 +82,8 @@ MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget
     , m_table(named("nodes", new QTableView(this))) // Compat(0.3.0): ignores its saved columns.
     , m_detail(new MemberDetail(*m_connectHere, *m_copyAddress, *m_remove, this))
     , m_tabs(new QTabWidget(this))
-    , m_plots(named("plots", new TimePlots(this)))
     , m_loadState(named("loadState", new Label(Label::Rank::Hint, this)))
-    , m_nodePlots(new NodePlots(this))
+    , m_plots(new NodePlots(this))
 {
     m_copyAddress->setShortcut(QKeySequence(u"Ctrl+Shift+C"_s));
     setUpTable();
@@ -133,8 +131,7 @@ void MembersPage::createLayout()
     };
     addTab({m_table});
     addTab({m_map});
-    addTab({m_plots});
-    addTab({m_loadState, {m_nodePlots, 1}});
+    addTab({m_loadState, {m_plots, 1}});
 
     auto *notice = new RightsNotice(m_context.client, "/metrics", this);
     boxColumn(12, {boxRow(12, {{boxColumn(4, {m_title, m_hint}), 2}, {notice, 1}}), {m_tabs, 1}, m_detail}, this)
@@ -208,7 +205,6 @@ void MembersPage::showState()
 void MembersPage::showHistory()
 {
     m_map->setAge(m_recorder.age());
-    m_plots->setHistory(m_recorder.history(), QDateTime::currentMSecsSinceEpoch());
     showLoad();
 }
 
@@ -216,8 +212,7 @@ void MembersPage::showHistory()
 void MembersPage::showLoad()
 {
     const NodeLoad load = m_recorder.loadOf(m_selectedId);
-    const LoadSamples samples = m_recorder.history().loadOf(m_selectedId);
-    m_nodePlots->setSamples(samples, QDateTime::currentMSecsSinceEpoch());
+    m_plots->setHistory(m_recorder.history(), m_selectedId, QDateTime::currentMSecsSinceEpoch());
     m_loadState->setText(selectedMember() == nullptr ? tr("Choose a node on the map or in the table.") : load.failure);
     // Without the right, the notice says why there are no plots.
     m_loadState->setVisible(!m_loadState->text().isEmpty() && m_context.client.readable("/metrics") == Readable::All);
@@ -334,10 +329,8 @@ void MembersPage::retranslate()
     m_tabs->setTabText(TableTab, tr("Table"));
     //: Title of a tab with a map of the nodes.
     m_tabs->setTabText(MapTab, tr("Map"));
-    //: Title of a tab with plots of the whole cluster.
-    m_tabs->setTabText(ClusterPlotsTab, tr("Cluster plots"));
-    //: Title of a tab with plots of the selected node.
-    m_tabs->setTabText(NodePlotsTab, tr("Node plots"));
+    //: Title of a tab with plots of the selected node and of the whole cluster.
+    m_tabs->setTabText(PlotsTab, tr("Plots"));
 }
 
 } // namespace nesoi

@@ -22,7 +22,6 @@ class MemberDetail;
 class MemberModel;
 struct MemberStatus;
 class NodePlots;
-class TimePlots;
 
 /// Shows the nodes of the cluster in a table, and describes the selected one. The map and the plots of the last
 /// minutes have their own tabs.
@@ -31,7 +30,7 @@ class MembersPage : public QWidget
     Q_OBJECT
 
 public:
-    enum Tab : quint8 { TableTab, MapTab, ClusterPlotsTab, NodePlotsTab };
+    enum Tab : quint8 { TableTab, MapTab, PlotsTab };
 
     /// recorder and the objects that context refers to must outlive the page.
     MembersPage(PageContext context, ClusterRecorder &recorder, QWidget *parent = nullptr);
@@ -75,9 +74,8 @@ private:
     QTableView *m_table;
     MemberDetail *m_detail;
     QTabWidget *m_tabs;
-    TimePlots *m_plots;
     Label *m_loadState;
-    NodePlots *m_nodePlots;
+    NodePlots *m_plots;
 };
 
 } // namespace nesoi
