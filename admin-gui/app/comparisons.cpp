@@ -56,7 +56,14 @@ void Comparisons::choose(const QString &path)
 {
     CompareWithDialog *dialog = makeChoice();
     connect(dialog, &CompareWithDialog::clusterChosen, this,
-            [this, path](const Connection &connection) { compareWithCluster(connection, {}, {}).filter(path); });
+            [this, path](const Connection &connection) { compareWithNodeOrCluster(connection).filter(path); });
+    connect(dialog, &CompareWithDialog::patternsChosen, this,
+            [this](const NamePattern &left, const NamePattern &right) {
+                CompareDialog::Sides sides{ownSide({}), ownSide({})};
+                sides[0].content.pattern = left;
+                sides[1].content.pattern = right;
+                open(sides);
+            });
     connect(dialog, &CompareWithDialog::fileChosen, this,
             [this, path](const QString &file) { compareWithFile(file, path); });
     dialog->open();
@@ -81,6 +88,19 @@ void Comparisons::compareApplications(const QList<ResourcePath> &paths)
         compareWithCluster(connection, own, dialog->application());
     });
     dialog->open();
+}
+
+/// A node that the cluster lists gets the present credentials, as it does for all other requests.
+CompareDialog &Comparisons::compareWithNodeOrCluster(const Connection &connection)
+{
+    const QList<NodeAddress> typed = nodeAddresses(connection.addresses);
+    for (const MemberStatus &member : m_client.status().members) {
+        const auto node = m_client.addressOf(member);
+        if (member.isLive() && node && typed.size() == 1 && node->host == typed.first().host
+            && node->port == typed.first().port)
+            return CompareDialog::openForNodes(m_client, member, m_window);
+    }
+    return compareWithCluster(connection, {}, {});
 }
 
 CompareDialog &Comparisons::compareWithCluster(const Connection &connection, const Application &left,

@@ -18,7 +18,7 @@ class ClusterClient;
 class CompareWithDialog;
 class MainWindow;
 
-/// Compares the cluster of a window with another cluster or a file, or one application with another one.
+/// Compares the cluster of a window with another cluster or a file, or applications with each other.
 class Comparisons : public QObject
 {
     Q_OBJECT
@@ -38,6 +38,7 @@ private:
 
     CompareWithDialog *makeChoice();
     CompareDialog &compareWithCluster(const Connection &connection, const Application &left, const Application &right);
+    CompareDialog &compareWithNodeOrCluster(const Connection &connection);
     void compareWithFile(const QString &file, const QString &path);
     [[nodiscard]] Side ownSide(const Application &application) const;
     CompareDialog &open(CompareDialog::Sides sides);

@@ -34,10 +34,7 @@ MemberModel::MemberModel(QObject *parent)
                            : row.comparedAgoS.value_or(std::numeric_limits<double>::max());
                    },
                .help = QT_TR_NOOP("A node lags if it has not compared its data with another node for a minute.")});
-    //: Title of a column: how much memory a member uses.
-    addSizeColumn(QT_TR_NOOP("Memory"), &NodeMetrics::memoryBytes);
-    //: Title of a column: the size of the file in which a member stores everything.
-    addSizeColumn(QT_TR_NOOP("Data size"), &NodeMetrics::fileBytes);
+    addMetricsColumns();
     //: Title of a column: how far a member's clock is ahead.
     addColumn({.title = QT_TR_NOOP("Clock"),
                .text = clockText,
@@ -51,16 +48,26 @@ MemberModel::MemberModel(QObject *parent)
     setRole(StateRole, state);
 }
 
-void MemberModel::addSizeColumn(const char *title, double NodeMetrics::*bytes)
+void MemberModel::addMetricsColumns()
 {
-    const auto size = [bytes](const MemberRow &row) { return row.metrics ? qRound64((*row.metrics).*bytes) : 0; };
-    const auto text = [size](const MemberRow &row) {
-        if (size(row) > 0)
-            return QLocale().formattedDataSize(size(row), 1, QLocale::DataSizeSIFormat);
-        //: Of the memory or the data size of a member.
-        return row.isLive() ? tr("unknown") : QString();
+    //: Of the memory or the number of resources of a member.
+    const auto unknown = [](const MemberRow &row) { return row.isLive() ? tr("unknown") : QString(); };
+    const auto count = [](const MemberRow &row) { return row.metrics ? row.metrics->resources.value_or(-1) : -1; };
+    const auto bytes = [](const MemberRow &row) { return row.metrics ? qRound64(row.metrics->memoryBytes) : 0; };
+    const auto countText
+        = [=](const MemberRow &row) { return count(row) < 0 ? unknown(row) : QLocale().toString(count(row)); };
+    const auto bytesText = [=](const MemberRow &row) {
+        return bytes(row) > 0 ? QLocale().formattedDataSize(bytes(row), 1, QLocale::DataSizeSIFormat) : unknown(row);
     };
-    addColumn({.title = title, .text = text, .sortKey = size, .isNumber = true});
+    //: Title of a column: how many resources a member stores.
+    addColumn({.title = QT_TR_NOOP("Resources"),
+               .text = countText,
+               .sortKey = count,
+               .isNumber = true,
+               .help = QT_TR_NOOP(
+                   "Applications, schemas, web-hooks, hosts, and the marks of hosts that are out of service.")});
+    //: Title of a column: how much memory a member uses.
+    addColumn({.title = QT_TR_NOOP("Memory"), .text = bytesText, .sortKey = bytes, .isNumber = true});
 }
 
 void MemberModel::setStatus(const ClusterStatus &status, const std::function<NodeLoad(const QByteArray &)> &loadOf)

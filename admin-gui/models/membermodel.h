@@ -27,7 +27,7 @@ class MemberModel : public RowModel<MemberRow>
     Q_OBJECT
 
 public:
-    enum Column : quint8 { Address, Role, Status, Lag, Memory, DataSize, ClockOffset, Version, ColumnCount };
+    enum Column : quint8 { Address, Role, Status, Lag, Resources, Memory, ClockOffset, Version, ColumnCount };
     using State = MemberStatus::State;
 
     explicit MemberModel(QObject *parent = nullptr);
@@ -37,7 +37,7 @@ public:
     [[nodiscard]] const MemberStatus &member(int row) const { return at(row); }
 
 private:
-    void addSizeColumn(const char *title, double NodeMetrics::*bytes);
+    void addMetricsColumns();
     [[nodiscard]] static QString roleText(const MemberRow &row);
     [[nodiscard]] static QString clockText(const MemberRow &row);
 };

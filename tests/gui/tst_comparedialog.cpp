@@ -8,6 +8,7 @@
 #include "editing/resource/resourcebrowser.h"
 #include "editor/diffview.h"
 #include "editor/pane/codepane.h"
+#include "keyedconsole.h"
 #include "keyfile.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/compare/comparedialog.h"
@@ -25,6 +26,7 @@
 #include <QLineEdit>
 #include <QMenuBar>
 #include <QPushButton>
+#include <QRadioButton>
 #include <QTreeWidget>
 #include <QtTest>
 
@@ -80,6 +82,17 @@ struct Fixture : ConsoleFixture {
         takePicture(*choice, u"compare-choice"_s);
         QTest::keyClick(choice->focusWidget(), Qt::Key_Return);
         dialog = window.findChild<CompareDialog *>();
+    }
+
+    [[nodiscard]] bool comparePatterns(const QString &left, const QString &right)
+    {
+        close();
+        CompareWithDialog *choice = choose();
+        choice->findChild<QRadioButton *>(u"byPatterns"_s)->click();
+        choice->findChild<QLineEdit *>(u"leftPattern"_s)->setText(left);
+        choice->findChild<QLineEdit *>(u"rightPattern"_s)->setText(right);
+        takePicture(*choice, u"compare-patterns-choice"_s);
+        return compareAfter(choice);
     }
 
     /// Compares with production, which the dialog offers first.
@@ -138,6 +151,11 @@ private Q_SLOTS:
     void differencesAreFiltered();
     void readOnlyClustersAreNotChanged();
     void filesAreCompared();
+    void applicationsArePairedByPatterns();
+    void aNameBelongsToTheNarrowerPattern();
+    void pairsRespectPermissionsAndPolicies();
+    void patternsAreChecked();
+    void equalSidesAreNamed();
     void addressesAreChecked();
     void waitsForTheOtherCluster();
 };
@@ -282,6 +300,7 @@ void CompareDialogTest::aNarrowTokenComparesWhatItMayRead()
     fixture.button(u"copyToRight"_s).click();
     QVERIFY(fixture.confirm());
     QCOMPARE(production.get("/app/new").status, 200);
+    QVERIFY(showsText(*fixture.dialog, u"not everything could be compared"_s));
 
     fixture.chooseApplication(u"shop"_s, u"shop"_s, u"Production"_s);
     QTRY_VERIFY(fixture.problem().startsWith(u"shop (Production) could not be read"_s));
@@ -395,7 +414,7 @@ void CompareDialogTest::differencesAreFiltered()
                           u"/srv/shop/web1/maintenance: only in Staging"_s}));
     auto *kinds = fixture.dialog->findChild<QComboBox *>(u"kinds"_s);
     kinds->setCurrentText(u"only in Production"_s);
-    QVERIFY(fixture.rows().isEmpty());
+    QVERIFY(fixture.rows().isEmpty() && showsText(*fixture.dialog, u"No difference matches"_s));
     QVERIFY(!fixture.button(u"copyToRight"_s).isEnabled());
 }
 
@@ -440,6 +459,120 @@ void CompareDialogTest::filesAreCompared()
     QVERIFY(fixture.isBannerShown(u"could not be read"_s));
 }
 
+void CompareDialogTest::applicationsArePairedByPatterns()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    const QMap<QByteArray, QByteArray> files{{"staging-mail", "max: 1\n"},
+                                             {"prod-mail", "max: 1\n"},
+                                             {"staging-api", "max: 2\n"},
+                                             {"prod-api", "max: 3\n"},
+                                             {"staging-new", "max: 4\npassword: ours\n"},
+                                             {"prod-old", "max: 5\n"},
+                                             {"staging-shop", "host: test\nmax: 30\nseal: ours\n"},
+                                             {"prod-shop", "host: real\nmax: 20\nseal: theirs\n"},
+                                             {"shop", "max: 6\n"}};
+    for (const auto &[name, file] : files.asKeyValueRange())
+        QVERIFY(fixture.put("/app/" + name + "/config?format=yaml", file));
+    QVERIFY(fixture.put("/app/prod-shop/schema", R"({"properties": {"seal": {"writeOnly": true}}})"));
+    QVERIFY(fixture.comparePatterns(u"staging-*"_s, u"/app/prod-*"_s));
+    QCOMPARE(fixture.rows(),
+             (QStringList{u"api: different"_s, u"new: only in staging-*"_s, u"old: only in prod-*"_s,
+                          u"shop: different"_s}));
+    QVERIFY(fixture.summary().endsWith(u"Equal: 1."_s));
+
+    QTreeWidget &list = fixture.dialog->list();
+    list.setCurrentItem(list.topLevelItem(3));
+    for (const auto *pane : fixture.dialog->findChildren<CodePane *>())
+        QVERIFY(!pane->text().contains(u"ours"_s) && !pane->text().contains(u"theirs"_s));
+    takePicture(*fixture.dialog, u"compare-patterns"_s);
+    QVERIFY(click(*fixture.dialog, u"Copy to prod-shop…"_s));
+    QVERIFY(PlanReview(*fixture.dialog).toggleChange(u"max"_s) && fixture.confirm());
+
+    list.setCurrentItem(list.topLevelItem(1));
+    QVERIFY(!fixture.button(u"copyToLeft"_s).isEnabled());
+    QVERIFY(click(*fixture.dialog, u"Copy to prod-new…"_s) && fixture.confirm());
+    list.setCurrentItem(list.topLevelItem(0));
+    QVERIFY(click(*fixture.dialog, u"Copy to staging-api…"_s));
+    QVERIFY(PlanReview(*fixture.dialog).toggleChange(u"max"_s) && fixture.confirm());
+    QVERIFY(fixture.summary().endsWith(u"Equal: 2."_s));
+
+    QMap<QByteArray, QByteArray> expected = files;
+    expected.insert(
+        {{"prod-shop", "host: real\nmax: 30\nseal: theirs\n"}, {"prod-new", "max: 4\n"}, {"staging-api", "max: 3\n"}});
+    RestClient rest(fixture.node(0).port());
+    QCOMPARE(namesIn(rest.get("/app")), expected.keys());
+    for (const auto &[name, file] : expected.asKeyValueRange())
+        QCOMPARE(rest.get("/app/" + name + "/config").body, file);
+}
+
+void CompareDialogTest::aNameBelongsToTheNarrowerPattern()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    for (const QByteArray name : {"shop", "shop-test"})
+        QVERIFY(fixture.put("/app/" + name, applicationBody(name)));
+    QVERIFY(fixture.comparePatterns(u"*-test"_s, u"*"_s));
+    QVERIFY(showsText(*fixture.dialog, u"Equal: 1 pair"_s));
+    QVERIFY(fixture.comparePatterns(u"a-*"_s, u"b-*"_s));
+    QVERIFY(showsText(*fixture.dialog, u"No application matches a-* or b-*"_s));
+
+    // The other side would need an empty name.
+    QVERIFY(fixture.comparePatterns(u"*"_s, u"shop*"_s));
+    QCOMPARE(fixture.rows().value(0), u"shop: only in shop*"_s);
+    QVERIFY(!fixture.button(u"copyToLeft"_s).isEnabled() && !fixture.button(u"copyToRight"_s).isEnabled());
+}
+
+void CompareDialogTest::pairsRespectPermissionsAndPolicies()
+{
+    KeyedConsole fixture;
+    QVERIFY(fixture.start());
+    for (const QByteArray name : {"staging-mail", "prod-mail", "staging-shop", "prod-shop"})
+        QVERIFY(fixture.write("/app/" + name + "/config?format=yaml", "host: " + name + '\n'));
+    QVERIFY(fixture.write("/policies/prod", R"({"name": "prod", "covers": "/app/prod-*", "approvals": 1})"));
+    QVERIFY(fixture.signIn(R"({"/app/staging-*": "read", "/app/prod-shop": "write"})"));
+    Q_EMIT fixture.window().compareRequested();
+    const auto *choice = openDialog<CompareWithDialog>(fixture.window());
+    choice->findChild<QRadioButton *>(u"byPatterns"_s)->click();
+    QVERIFY(click(*choice, u"compare"_s));
+    const auto *dialog = openDialog<CompareDialog>(fixture.window());
+    QVERIFY(dialog && waitFor([&] { return showsText(*dialog, u"only one side: /app/staging-mail"_s); }));
+    QCOMPARE(dialog->list().topLevelItemCount(), 1);
+    QVERIFY(!click(*dialog, u"Copy to staging-shop…"_s) && click(*dialog, u"Copy to prod-shop…"_s));
+    const PlanReview review(*dialog);
+    QVERIFY(review.toggleChange(u"host"_s));
+    QVERIFY2(review.text().contains(u"The policy “prod”"_s), qPrintable(review.text()));
+    QVERIFY(!review.send()); // No instance can try the change.
+    QCOMPARE(fixture.read("/app/prod-shop/config").body, "host: prod-shop\n"_ba);
+}
+
+void CompareDialogTest::patternsAreChecked()
+{
+    CompareWithDialog dialog(u"Staging"_s, {});
+    dialog.show();
+    const auto *compare = dialog.findChild<QPushButton *>(u"compare"_s);
+    auto *pattern = dialog.findChild<QLineEdit *>(u"leftPattern"_s);
+    for (const QString &text : {u""_s, u"test"_s, u"*-*"_s, u"a b*"_s, u"/srv/*"_s, u"prod-*"_s}) {
+        pattern->setText(text);
+        QVERIFY2(!compare->isEnabled() && showsText(dialog, u"must"_s), qPrintable(text));
+    }
+    pattern->setText(u"test-*"_s);
+    QVERIFY(compare->isEnabled());
+}
+
+void CompareDialogTest::equalSidesAreNamed()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin() && fixture.put("/app/shop", applicationBody("shop")));
+    RestClient(fixture.production.port()).put("/app/shop", applicationBody("shop"));
+    QVERIFY(fixture.compare() && showsText(*fixture.dialog, u"Equal: 1 resource"_s));
+    fixture.chooseApplication(u"shop"_s, u"shop"_s, u"Production"_s);
+    QVERIFY(fixture.waitForComparison() && showsText(*fixture.dialog, u"applications are equal"_s));
+    fixture.close();
+    QVERIFY(fixture.put("/srv/shop/web1", hostBody("web1")));
+    QVERIFY(fixture.compare() && showsText(*fixture.dialog, u"Only the hosts differ"_s));
+}
+
 void CompareDialogTest::addressesAreChecked()
 {
     CompareWithDialog dialog(u"Staging"_s, {{u"Production"_s, {u"10.0.0.1:6553"_s}}});
@@ -468,7 +601,8 @@ void CompareDialogTest::waitsForTheOtherCluster()
     choice->findChild<QPushButton *>(u"compare"_s)->click();
     fixture.dialog = fixture.console().window().findChild<CompareDialog *>();
     QVERIFY(fixture.dialog);
-    QVERIFY(fixture.waitUntil([&] { return fixture.summary().contains(u"Nothing is listening"_s); }));
+    QVERIFY(fixture.waitUntil([&] { return showsText(*fixture.dialog, u"Nothing is listening"_s); }));
+    QVERIFY(showsText(*fixture.dialog, u"Cannot reach Production"_s));
     QVERIFY(fixture.production.start({u"--port"_s, QString::number(port)}));
     QVERIFY(fixture.waitForComparison());
 }

@@ -59,6 +59,7 @@ private Q_SLOTS:
     void testsAHookAndReadsItsDeliveries();
     void parsesItsOwnFiles();
     void findsDifferences();
+    void aNarrowTokenReadsOnlyFromTheGivenNode();
     void measuresTheLoadOfNodes();
     void saysWhyANodeIsNotMeasured();
     void comparesOrderOnlyInApplications();
@@ -148,6 +149,31 @@ void JobsTest::findsDifferences()
         "/app/d": {"name": "d", "config": 1, "updated_at": "2001-01-01 00:00:00.000000"}, "/app/e": {}})"),
              (QByteArrayList{"1", "/app/a right", "/app/b left", "/app/c left right", "/app/e right"}));
     QCOMPARE(compared("[]"), QByteArrayList{"failed"});
+}
+
+void JobsTest::aNarrowTokenReadsOnlyFromTheGivenNode()
+{
+    KeyFile key;
+    Cluster cluster;
+    NodeProcess other; // It has not joined, so its data stays different.
+    QVERIFY(key.create() && cluster.node.start(key.options()) && other.start(key.options()));
+    const QByteArray admin = "Authorization: Bearer " + key.adminToken() + "\r\n";
+    for (const quint16 port : {cluster.node.port(), other.port()}) {
+        RestClient rest(port);
+        rest.put("/tokens/anonymous", R"({"name": "anonymous", "allow": {"/": "read", "/app/x": "none"}})", admin);
+        rest.put("/app/a", applicationBody("a", QByteArray::number(port)), admin);
+        rest.put("/app/b", applicationBody("b"), admin);
+        rest.put("/srv/web/a", hostBody("a", R"(, "config": {"port": )" + QByteArray::number(port) + '}'), admin);
+    }
+    cluster.client.connectTo({{u"127.0.0.1"_s, cluster.node.port()}});
+    QVERIFY(waitFor([&] { return cluster.client.isOnline(); }));
+    const ComparisonJob::Side left{.client = &cluster.client};
+    const ComparisonJob::Side right{.client = &cluster.client, .node = NodeAddress{u"127.0.0.1"_s, other.port()}};
+    ComparisonJob job({left, right});
+    job.start();
+    QVERIFY(waitFor([&] { return job.equalCount() > 0; }));
+    QCOMPARE(job.equalCount(), 1);
+    QCOMPARE(job.differences().size(), 2);
 }
 
 void JobsTest::measuresTheLoadOfNodes()

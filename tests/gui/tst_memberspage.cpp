@@ -3,6 +3,7 @@
 
 // Needs: long
 
+#include "app/contextimport.h"
 #include "charts/map/clustermap.h"
 #include "charts/plots/nodeplots.h"
 #include "charts/plots/timeplot.h"
@@ -10,16 +11,21 @@
 #include "editing/places.h"
 #include "models/membermodel.h"
 #include "models/membertexts.h"
+#include "pages/compare/comparedialog.h"
+#include "pages/compare/comparewithdialog.h"
 #include "pages/members/memberdetail.h"
 #include "pages/members/memberspage.h"
+#include "reservedport.h"
 #include "signin.h"
 
 #include <QClipboard>
+#include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTabWidget>
 #include <QTableView>
+#include <QTreeWidget>
 #include <QtTest>
 
 namespace tst_memberspage
@@ -40,6 +46,8 @@ private Q_SLOTS:
     void historyContainsTheSelection();
     void plotsTheLoadOfTheSelectedNode();
     void saysThatTheTokenMayNotReadTheLoad();
+    void comparesTwoNodes();
+    void comparesWithThePresentTokenAndCa();
     void showsDeadMembers();
     void showsTheAgeOfTheData();
 };
@@ -79,6 +87,10 @@ public:
                 return row;
         }
         return -1;
+    }
+    [[nodiscard]] QString cell(int node, MemberModel::Column column)
+    {
+        return table().model()->index(rowOf(node), column).data().toString();
     }
     void showTab(MembersPage::Tab tab) { page().findChild<QTabWidget *>()->setCurrentIndex(tab); }
     void clickRow(int node)
@@ -207,9 +219,7 @@ void MembersPageTest::plotsTheLoadOfTheSelectedNode()
     QVERIFY(ConsoleFixture::waitUntil([&] { return samples().size() >= 2; }));
     QVERIFY(samples().last().value > 0); // At least those of the console.
     shown.fixture().picture(u"members-load"_s);
-    for (const int column : {MemberModel::Memory, MemberModel::DataSize})
-        QVERIFY(
-            waitFor([&] { return shown.table().model()->index(0, column).data(TableModel::SortRole).toInt() > 0; }));
+    QVERIFY(waitFor([&] { return shown.cell(0, MemberModel::Memory).endsWith(u"MB"_s); }));
 }
 
 void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
@@ -231,6 +241,96 @@ void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
     QVERIFY(showsText(page, u"Your token does not have permission to read /metrics."_s));
     QVERIFY(click(page, u"useAnotherToken"_s));
     QVERIFY(openDialog<SignInDialog>(window));
+}
+
+void MembersPageTest::comparesTwoNodes()
+{
+    Shown shown(3);
+    ConsoleFixture &fixture = shown.fixture();
+    QVERIFY(shown.isReady());
+    QVERIFY(fixture.put("/app/shop?copies=3", applicationBody("shop"))
+            && fixture.put("/app/shop/schema?copies=3", "true")
+            && fixture.put("/srv/shop/web1?copies=3", hostBody("web1")));
+    QVERIFY(waitFor([&] { return shown.cell(2, MemberModel::Resources) == u"3"_s; }));
+    shown.clickRow(0);
+    QVERIFY(!shown.button(u"compareNode"_s).isEnabled());
+    shown.clickRow(2);
+    QVERIFY(click(shown.page(), u"compareNode"_s));
+    auto *dialog = openDialog<CompareDialog>(shown.page());
+    QVERIFY(dialog && waitFor([&] { return showsText(*dialog, u"Equal: 3 resource"_s); }));
+    takePicture(*dialog, u"nodes-equal"_s);
+    dialog->reject();
+
+    // The other two nodes would respond.
+    const quint16 port = fixture.node(2).port();
+    const QString address = fixture.address(2);
+    fixture.node(2).kill();
+    const ReservedPort reserved(port);
+    QVERIFY(click(shown.page(), u"compareNode"_s));
+    dialog = openDialog<CompareDialog>(shown.page());
+    QVERIFY(dialog && waitFor([&] { return showsText(*dialog, u"Cannot reach "_s + address); }));
+    QVERIFY(!showsText(*dialog, u"Equal"_s));
+    takePicture(*dialog, u"nodes-unreachable"_s);
+
+    // A node of another cluster never gets the data, so the difference lasts.
+    NodeProcess other;
+    QVERIFY(other.start({u"--port"_s, QString::number(port), u"--cluster"_s, u"other"_s}));
+    QCOMPARE(RestClient(port).put("/app/shop", applicationBody("shop", "2")).status, 201);
+    QVERIFY(click(*dialog, u"retry"_s));
+    QVERIFY(waitFor([&] { return dialog->list().topLevelItemCount() == 3; }));
+    QCOMPARE(dialog->list().topLevelItem(2)->text(1), u"only in "_s + fixture.address(0));
+    QVERIFY(!button(*dialog, u"copyToLeft"_s) && !button(*dialog, u"copyToRight"_s));
+    takePicture(*dialog, u"nodes-different"_s);
+}
+
+void MembersPageTest::comparesWithThePresentTokenAndCa()
+{
+    const QTemporaryDir folder;
+    const std::array<ReservedPort, 2> ports;
+    const auto addressAt = [&ports](size_t node) { return u"127.0.0.1:%1"_s.arg(ports.at(node).number()); };
+    NodeProcess first(folder.filePath(u"nesoi.db"_s));
+    NodeProcess second;
+    QVERIFY(first.run({u"--init"_s, addressAt(0), u"--dir"_s, folder.path()}) == 0);
+    const QStringList options{u"--config"_s, folder.filePath(u"nesoid.conf"_s), u"--port"_s};
+    QVERIFY(first.start(options + QStringList{QString::number(ports[0].number())}));
+    QVERIFY2(second.start(options + QStringList{QString::number(ports[1].number()), u"--seed"_s, addressAt(0)}),
+             second.log());
+
+    ConsoleFixture fixture;
+    MainWindow &window = fixture.console().window();
+    ClusterClient &client = fixture.console().client();
+    window.connectTo(ContextImport::read(folder.filePath(u"admin.context"_s))->save(fixture.settings(), false));
+    QVERIFY(fixture.waitForMembers(2));
+    const auto store = [&](const QByteArray &name) {
+        const ApiRequest write{.method = ApiRequest::Method::Put,
+                               .path = "/app/" + name,
+                               .query = {{"copies", "2"}},
+                               .body = applicationBody(name)};
+        std::optional<bool> isStored;
+        const RequestHandle request
+            = client.send(write, &window, [&isStored](const ApiResponse &response) { isStored = response.ok(); });
+        return waitFor([&] { return isStored.has_value(); }) && isStored == true;
+    };
+    QVERIFY(waitFor([&] { return store("mail") && store("shop"); })); // The second node may not be ready yet.
+
+    // The console may have switched nodes while they were starting.
+    const auto other = [&client] {
+        const ClusterStatus &status = client.status();
+        return status.members.at(status.members.first().id == status.self ? 1 : 0);
+    };
+    QVERIFY(waitFor([&] {
+        window.open(placeOfMember(other().id));
+        return click(window, u"compareNode"_s);
+    }));
+    QVERIFY(waitFor([&] { return showsText(window, u"Equal: 2 resource"_s); }));
+    window.findChild<CompareDialog *>()->reject();
+    QVERIFY(waitFor([&] { return !window.findChild<CompareDialog *>(); }));
+
+    Q_EMIT window.compareRequested();
+    const auto *choice = openDialog<CompareWithDialog>(window);
+    choice->findChild<QComboBox *>(u"other"_s)->setEditText(other().address);
+    QVERIFY(click(*choice, u"compare"_s));
+    QVERIFY(waitFor([&] { return showsText(window, u"Equal: 2 resource"_s); }));
 }
 
 void MembersPageTest::showsDeadMembers()

@@ -9,18 +9,22 @@
 #include "config/formats/format.h"
 #include "resource/token.h"
 
+#include <utility>
+
 namespace nesoi
 {
 
-PartialExport::PartialExport(ClusterClient &client, const std::optional<ResourcePath> &application, QObject *parent)
+PartialExport::PartialExport(ClusterClient &client, Scope scope, QObject *parent)
     : QObject(parent)
     , m_client(client)
+    , m_scope(std::move(scope))
     , m_queue(client)
 {
+    m_queue.setNode(m_scope.node);
     connect(&m_queue, &RequestQueue::finished, this, &PartialExport::finishIfIdle);
-    if (application) {
-        read(*application);
-        read(application->part(ResourceKind::Schema));
+    if (m_scope.application) {
+        read(*m_scope.application);
+        read(m_scope.application->part(ResourceKind::Schema));
     } else { // A client that has just connected does not know the rules of its token yet.
         m_queue.add({.path = "/"}, [this](const ApiResponse &index) { readCollections(index); });
     }
@@ -31,9 +35,12 @@ void PartialExport::readCollections(const ApiResponse &index)
     if (!hasContent(index, false))
         return;
     const ConfigValue body = parseJsonOrNull(asStd(index.body));
-    m_rules = parseToken(toByteArray(printIndented(body.at("token")))).value_or(Token()).rules;
-    for (const ResourcePath &collection : {ResourcePath::applications(), ResourcePath::services(),
-                                           ResourcePath::allHooks(), ResourcePath::allMaintenance()}) {
+    if (!m_client.status().isOpen)
+        m_rules = parseToken(toByteArray(printIndented(body.at("token")))).value_or(Token()).rules;
+    QList<ResourcePath> collections{ResourcePath::applications()};
+    if (!m_scope.pattern)
+        collections << ResourcePath::services() << ResourcePath::allHooks() << ResourcePath::allMaintenance();
+    for (const ResourcePath &collection : std::as_const(collections)) {
         const auto receive = [this, collection](const ApiResponse &response) {
             if (hasContent(response, true))
                 addMembers(collection, response);
@@ -41,7 +48,11 @@ void PartialExport::readCollections(const ApiResponse &index)
             finishIfIdle();
         };
         ++m_collectionsInFlight;
-        m_client.send(ApiRequest::get(collection), this, receive, exportLimits).detach();
+        const ApiRequest request = ApiRequest::get(collection);
+        if (m_scope.node)
+            m_client.sendTo(*m_scope.node, request, this, receive, exportLimits).detach();
+        else
+            m_client.send(request, this, receive, exportLimits).detach();
     }
 }
 
@@ -59,7 +70,7 @@ void PartialExport::addMembers(const ResourcePath &collection, const ApiResponse
                 if (const auto host = path->member(toByteArray(name)))
                     read(*host);
             }
-        } else if (path) {
+        } else if (path && (!m_scope.pattern || m_scope.pattern->stemOf(member.name))) {
             m_document.resources.emplace(path->text(), withoutIndent(member.text));
             if (path->kind() == ResourceKind::Application)
                 read(path->part(ResourceKind::Schema));

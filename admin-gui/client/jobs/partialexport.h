@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "client/jobs/namepattern.h"
 #include "client/jobs/requestqueue.h"
 #include "resource/rules.h"
 #include "store/exportdocument.h"
@@ -25,8 +26,14 @@ class PartialExport : public QObject
     Q_OBJECT
 
 public:
-    /// Starts to read this application and its schema or, without one, all that the token may read.
-    PartialExport(ClusterClient &client, const std::optional<ResourcePath> &application, QObject *parent);
+    /// What is read. Without an application and a pattern, it is all that the token may read.
+    struct Scope {
+        std::optional<ResourcePath> application{}; ///< Only this application and its schema.
+        std::optional<NamePattern> pattern{}; ///< Only the applications that match, and their schemas.
+        std::optional<NodeAddress> node{}; ///< The only node that is asked. Nothing: the entry node.
+    };
+
+    PartialExport(ClusterClient &client, Scope scope, QObject *parent); ///< Starts to read.
 
     [[nodiscard]] const ExportDocument &document() const { return m_document; }
     /// Returns the rules that tell a missing resource from a hidden one.
@@ -45,6 +52,7 @@ private:
     void finishIfIdle();
 
     ClusterClient &m_client;
+    const Scope m_scope;
     RequestQueue m_queue;
     int m_collectionsInFlight = 0;
     ExportDocument m_document;

@@ -143,7 +143,7 @@ void RequestQueue::sendPending()
             --m_inFlight;
             sendPending();
         };
-        m_client.send(request, this, received).detach();
+        (m_node ? m_client.sendTo(*m_node, request, this, received) : m_client.send(request, this, received)).detach();
     }
     if (isIdle())
         Q_EMIT finished();

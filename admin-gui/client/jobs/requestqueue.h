@@ -9,6 +9,7 @@
 #include <QObject>
 
 #include <deque>
+#include <optional>
 
 namespace nesoi
 {
@@ -30,6 +31,7 @@ public:
     /// client: must outlive this object, except for its destructor, which cancels all requests.
     explicit RequestQueue(ClusterClient &client, QObject *parent = nullptr);
 
+    void setNode(const std::optional<NodeAddress> &node) { m_node = node; } ///< Nothing: the entry node, as at first.
     /// The event loop sends the request later. The callback may call all functions, but not delete the queue.
     void add(ApiRequest request, HttpClient::Callback callback);
     /// Drops the requests that were not sent yet, without a callback. Those in flight continue.
@@ -52,6 +54,7 @@ private:
     void receive(const Batch &batch, const ApiResponse &response);
 
     ClusterClient &m_client;
+    std::optional<NodeAddress> m_node;
     QList<Entry> m_added; ///< Not in a batch yet.
     std::deque<Batch> m_pending; ///< A batch with one entry is sent as a single request.
     int m_inFlight = 0;

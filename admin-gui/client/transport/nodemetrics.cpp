@@ -3,6 +3,8 @@
 
 #include "client/transport/nodemetrics.h"
 
+#include "resource/kinds.h"
+
 #include <QByteArray>
 
 namespace nesoi
@@ -31,6 +33,19 @@ std::optional<double> sumOf(QByteArrayView page, QByteArrayView name, QByteArray
     return sum;
 }
 
+std::optional<qint64> exportedResourcesOf(QByteArrayView page)
+{
+    std::optional<qint64> sum;
+    for (const KindTraits &traits : resourceKinds) {
+        if (!traits.isExported)
+            continue;
+        const QByteArray label = "kind=\"" + traits.label.toByteArray() + '"';
+        if (const auto count = sumOf(page, "nesoi_store_resources", label))
+            sum = sum.value_or(0) + qRound64(*count);
+    }
+    return sum;
+}
+
 } // namespace
 
 std::optional<NodeMetrics> parseNodeMetrics(QByteArrayView page)
@@ -44,7 +59,8 @@ std::optional<NodeMetrics> parseNodeMetrics(QByteArrayView page)
                                  .errors = sumOf(page, requests, "status=\"5").value_or(0),
                                  .replicated = sumOf(page, "nesoi_replication_applied_total").value_or(0)},
                        .memoryBytes = sumOf(page, "process_resident_memory_bytes").value_or(0),
-                       .fileBytes = sumOf(page, "nesoi_log_file_bytes").value_or(0)};
+                       .fileBytes = sumOf(page, "nesoi_log_file_bytes").value_or(0),
+                       .resources = exportedResourcesOf(page)};
 }
 
 } // namespace nesoi

@@ -26,6 +26,7 @@ struct NodeMetrics {
     NodeCounters total{};
     double memoryBytes = 0;
     double fileBytes = 0; ///< Of the data file.
+    std::optional<qint64> resources{}; ///< Of the kinds that an export has, so that a comparison counts the same.
 
     bool operator==(const NodeMetrics &) const = default;
 };

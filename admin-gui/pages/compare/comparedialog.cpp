@@ -13,8 +13,11 @@
 #include "shell/connection/connectionband.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/controls.h"
+#include "shell/look/emptystate.h"
 #include "shell/look/label.h"
 #include "shell/look/shortening.h"
+#include "shell/look/symbol.h"
+#include "shell/look/theme.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -23,6 +26,7 @@
 #include <QLocale>
 #include <QPushButton>
 #include <QSplitter>
+#include <QStackedWidget>
 #include <QTreeWidget>
 
 #include <algorithm>
@@ -55,10 +59,14 @@ CompareDialog::CompareDialog(Sides sides, QWidget *parent)
     , m_filter(named("filter", new QLineEdit(this)))
     , m_hosts(named("hosts", new QCheckBox(this)))
     , m_list(named("differences", new QTreeWidget(this)))
+    , m_views(new QStackedWidget(this))
+    , m_equal(named("equal", new EmptyState(symbol(u"good"_s, Theme::current().good), this)))
+    , m_undecided(named("undecided", new EmptyState(symbol(u"info"_s), this)))
+    , m_failed(named("failed", new EmptyState(symbol(u"error"_s, Theme::current().bad), this)))
     , m_summary(named("summary", new Label(Label::Rank::Hint, this)))
     , m_problem(named("problem", new Label(Label::Rank::Problem, this)))
     , m_copied(named("copied", new Label(Label::Rank::Body, this)))
-    , m_keys(m_sides[0].content.application ? new ChangeView(this) : nullptr)
+    , m_keys(isOnePair() || m_sides[0].content.pattern ? new ChangeView(this) : nullptr)
     , m_diff(m_keys ? &m_keys->diff() : new DiffView(this))
     , m_copy{addButton(u"copyToLeft"_s), addButton(u"copyToRight"_s)}
 {
@@ -66,10 +74,13 @@ CompareDialog::CompareDialog(Sides sides, QWidget *parent)
     connect(m_job, &ComparisonJob::finished, this, [this] {
         m_isRead = true;
         showRows(m_lastRow);
-        if (m_keys && !m_keys->changes().changes().isEmpty())
-            m_keys->setFocus();
+        if (m_views->currentIndex() == 0 && !m_filter->hasFocus())
+            isOnePair() ? m_keys->setFocus() : m_list->setFocus();
     });
-    connect(m_job, &ComparisonJob::failed, this, &CompareDialog::showFailure);
+    connect(m_job, &ComparisonJob::failed, this, [this](size_t side, const QString &reason, bool isUnreachable) {
+        m_failure = Failure{side, reason, isUnreachable};
+        showSummary();
+    });
     for (const Side &side : m_sides) {
         if (!side.content.client)
             continue;
@@ -91,21 +102,38 @@ CompareDialog::CompareDialog(Sides sides, QWidget *parent)
     read();
 }
 
+CompareDialog &CompareDialog::openForNodes(ClusterClient &client, const MemberStatus &member, QWidget &parent)
+{
+    const auto sideOf = [&client](const NodeAddress &node) {
+        return Side{{.title = NodeAddress{node.host, node.port}.toText()}, {.client = &client, .node = node}};
+    };
+    auto *dialog = new CompareDialog(
+        {sideOf(client.state().node), sideOf(client.addressOf(member).value_or(NodeAddress()))}, &parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    // These nodes must not get the token of another cluster.
+    connect(&client, &ClusterClient::targetChanged, dialog, [dialog, &client] {
+        client.disconnect(dialog);
+        dialog->reject();
+    });
+    dialog->open();
+    return *dialog;
+}
+
 void CompareDialog::createLayout()
 {
     m_copied->hide();
     m_kinds->addItems({{}, {}, {}, {}}); // In the order of Kind.
     m_filter->setClearButtonEnabled(true);
-    m_hosts->setChecked(isOverTime()); // The hosts of two clusters always differ.
+    m_hosts->setChecked(isOneCluster()); // The hosts of two clusters always differ.
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
     m_list->setItemDelegate(new ShorteningDelegate(m_list));
     m_list->setAllColumnsShowFocus(true);
-    m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    m_list->setSelectionMode(m_keys ? QAbstractItemView::SingleSelection : QAbstractItemView::ExtendedSelection);
     m_list->setColumnCount(2);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    m_list->header()->resizeSection(1, 140);
+    m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
 
     QHBoxLayout *sides = boxRow(8, {});
     for (size_t i = 0; i < m_sides.size(); ++i) {
@@ -113,7 +141,8 @@ void CompareDialog::createLayout()
         auto *band = new ConnectionBand(this);
         band->setState(side.shown);
         band->setVisible(!m_keys || !isOneCluster());
-        m_rights.at(i) = side.content.client ? new RightsNotice(*side.content.client, {}, this) : nullptr;
+        const bool hasOwnToken = side.content.client && (i == 0 || !isOneCluster());
+        m_rights.at(i) = hasOwnToken ? new RightsNotice(*side.content.client, {}, this) : nullptr;
         QVBoxLayout *column = boxColumn(8, {band, freeSpace});
         if (m_rights.at(i))
             column->insertWidget(1, m_rights.at(i));
@@ -126,15 +155,25 @@ void CompareDialog::createLayout()
     auto *detail = new QWidget(this); // It keeps the room while the difference is hidden.
     boxColumn(0, {m_keys ? BoxItem(m_keys) : BoxItem(m_diff)}, detail);
     splitter->addWidget(detail);
-    splitter->setSizes({360, 840});
+    splitter->setSizes({isOfNodes() ? 440 : 360, 840});
     splitter->setStretchFactor(1, 1);
-    addContent({sides, boxRow(8, {m_kinds, {m_filter, 1}, m_hosts}), {splitter, 1}, m_summary, m_problem, m_copied});
+    for (QWidget *view : std::initializer_list<QWidget *>{splitter, m_equal, m_undecided, m_failed})
+        m_views->addWidget(view);
+    QPushButton *retry = named("retry", m_failed->addButton());
+    keepTranslated(*retry, [retry] { retry->setText(tr("&Try Again")); });
+    connect(retry, &QPushButton::clicked, this, [this] {
+        for (const Side &side : m_sides) {
+            if (side.content.client)
+                side.content.client->retryNow();
+        }
+        read();
+    });
+    addContent({sides, boxRow(8, {m_kinds, {m_filter, 1}, m_hosts}), {m_views, 1}, m_summary, m_problem, m_copied});
     resize(1240, 680);
     setSizeGripEnabled(true);
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_kinds, m_filter, m_hosts, m_list})
-        widget->setVisible(!m_keys);
-    if (!m_keys)
-        m_list->setFocus();
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_kinds, m_filter, m_list})
+        widget->setVisible(!isOnePair());
+    m_hosts->setVisible(!m_keys);
 }
 
 // ---- Reading
@@ -144,10 +183,12 @@ void CompareDialog::read()
 {
     m_isRead = false;
     m_job->stop();
+    m_failure.reset();
     m_problem->hide();
+    const QByteArray scope = m_keys ? "/app" : "/";
     for (RightsNotice *notice : m_rights) {
         if (notice)
-            notice->setPath(m_keys || isOverTime() ? "" : "/");
+            notice->setPath(isOnePair() || isOverTime() ? QByteArray() : scope);
     }
     m_lastRow = std::max(0, m_list->currentIndex().row());
     m_list->clear();
@@ -159,14 +200,16 @@ void CompareDialog::read()
     showSummary();
 }
 
-void CompareDialog::showFailure(size_t side, const QString &reason)
+void CompareDialog::showFailure(const Failure &failure)
 {
+    if (failure.isUnreachable)
+        //: %1: name of a cluster, or address of a node.
+        return showOutcome(*m_failed, tr("Cannot reach %1").arg(m_sides.at(failure.side).shown.title), failure.reason);
+    showOutcome(*m_failed, tr("Nothing was compared"));
     //: %1: name of a cluster or a file, or a time. %2: a sentence.
-    m_problem->setText(tr("%1 could not be read. %2").arg(titleOf(side), reason));
-    m_problem->show();
-    m_summary->clear();
-    if (m_rights.at(side))
-        m_rights.at(side)->setPath("/");
+    m_problem->showText(tr("%1 could not be read. %2").arg(titleOf(failure.side), failure.reason));
+    if (RightsNotice *notice = m_rights.at(isOneCluster() ? 0 : failure.side))
+        notice->setPath("/");
 }
 
 // ---- Display
@@ -203,7 +246,10 @@ void CompareDialog::showRows(int current)
         const Difference &difference = m_job->differences().at(i);
         if ((kind != Kind::All && kind != kindOf(difference)) || !matchesFilter(difference.path))
             continue;
-        items << new QTreeWidgetItem({QString::fromUtf8(difference.path), kindText(kindOf(difference))});
+        QString name = QString::fromUtf8(difference.path);
+        if (name.isEmpty()) // The pair has an empty stem.
+            name = titleOf(difference.pair[0] ? 0 : 1).remove(u'*');
+        items << new QTreeWidgetItem({name, kindText(kindOf(difference))});
         items.last()->setData(0, differenceRole, i);
     }
     m_list->addTopLevelItems(items);
@@ -216,6 +262,15 @@ void CompareDialog::showRows(int current)
 const ComparisonJob::Difference &CompareDialog::differenceOf(const QTreeWidgetItem &item) const
 {
     return m_job->differences().at(item.data(0, differenceRole).toLongLong());
+}
+
+ComparisonJob::Difference CompareDialog::shownDifference() const
+{
+    // The selected row enables the buttons, so the pair that is shown and copied must come from it, too.
+    const QTreeWidgetItem *item = m_list->currentItem();
+    if (m_keys && !m_list->selectedItems().isEmpty())
+        item = m_list->selectedItems().constFirst();
+    return item ? differenceOf(*item) : Difference{};
 }
 
 QList<ComparisonJob::Difference> CompareDialog::selectedFor(size_t to) const
@@ -231,9 +286,7 @@ QList<ComparisonJob::Difference> CompareDialog::selectedFor(size_t to) const
 
 void CompareDialog::showSelection()
 {
-    const QTreeWidgetItem *current = m_list->currentItem();
-    m_diff->setVisible(current != nullptr); // It would say that nothing has changed.
-    const Difference shown = current ? differenceOf(*current) : Difference{};
+    const Difference shown = shownDifference();
     if (m_keys)
         showKeys(shown);
     else
@@ -241,15 +294,17 @@ void CompareDialog::showSelection()
                              shown.texts[0], shown.texts[1], shown.schemas);
     for (size_t i = 0; i < m_copy.size(); ++i) {
         const Side &side = m_sides.at(i);
-        const auto mayWrite = [&side](const Difference &one) {
-            const auto path
-                = side.content.application ? side.content.application : ResourcePath::fromKnownRecordText(one.path);
+        const auto mayWrite = [this, &side, i](const Difference &one) {
+            if (m_keys)
+                return one.pair.at(i) && side.target->client.mayWrite(*one.pair.at(i));
+            const auto path = ResourcePath::fromKnownRecordText(one.path);
             return !path || side.target->client.mayWrite(*path);
         };
         const QList<Difference> selected = selectedFor(i);
         const bool differs = !selected.isEmpty() && (!m_keys || !m_keys->changes().changes().isEmpty());
         m_copy.at(i)->setEnabled(side.target && differs && std::ranges::all_of(selected, mayWrite));
     }
+    labelCopyButtons();
 }
 
 void CompareDialog::showKeys(const Difference &pair)
@@ -257,9 +312,9 @@ void CompareDialog::showKeys(const Difference &pair)
     // The secrets of two clusters never have the same versions.
     const auto shown
         = [this](const QByteArray &text) { return withoutName(isOneCluster() ? text : withPinsOf(text, {})); };
-    m_keys->setSides(titleOf(0), titleOf(1));
-    m_keys->setChanges({*m_sides[0].content.application, shown(pair.texts[0]), shown(pair.texts[1]), pair.schemas},
-                       false);
+    m_keys->setSides(nameOf(0), nameOf(1));
+    const ResourcePath path = pair.pair[0].value_or(pair.pair[1].value_or(ResourcePath::applications()));
+    m_keys->setChanges({path, shown(pair.texts[0]), shown(pair.texts[1]), pair.schemas}, false);
 }
 
 /// Says what the comparison could not see.
@@ -289,34 +344,84 @@ QString CompareDialog::keysSummary() const
 QString CompareDialog::titleOf(size_t side) const
 {
     const Side &one = m_sides.at(side);
+    if (one.content.pattern)
+        return one.content.pattern->text();
     if (!one.content.application)
         return one.shown.title;
     const QString name = QString::fromLatin1(one.content.application->name());
     return isOneCluster() ? name : u"%1 (%2)"_s.arg(name, one.shown.title);
 }
 
+QString CompareDialog::nameOf(size_t side) const
+{
+    const auto path = isOnePair() ? std::nullopt : shownDifference().pair.at(side);
+    return path ? QString::fromLatin1(path->name()) : titleOf(side);
+}
+
 void CompareDialog::showSummary()
 {
-    if (m_isRead && m_keys)
-        return m_summary->setText(keysSummary());
-    if (m_isRead) {
-        const QLocale locale;
-        //: %1 to %3 are numbers of resources.
-        m_summary->setText(tr("Differences: %1 of %2 are shown. Equal: %3.")
-                               .arg(locale.toString(m_list->topLevelItemCount()),
-                                    locale.toString(m_job->differences().size()),
-                                    locale.toString(m_job->equalCount())));
-        return;
-    }
-    QString text = tr("Comparing…");
-    for (const Side &side : m_sides) {
-        if (!side.content.client || side.content.client->isOnline())
+    m_summary->clear();
+    if (m_isRead)
+        return showResult();
+    if (m_failure)
+        return showFailure(*m_failure);
+    showOutcome(*m_undecided, tr("Comparing…"));
+    for (size_t i = 0; i < m_sides.size(); ++i) {
+        const ClusterClient *client = m_sides.at(i).content.client;
+        if (!client || client->isOnline())
             continue;
-        const QString &reason = side.content.client->state().reason;
+        const ConnectionState &state = client->state();
+        if (state.phase == ConnectionState::Phase::Offline)
+            return showFailure({i, state.reason, !state.needsToken && !state.needsHttps});
         //: %1: name of a cluster.
-        text = reason.isEmpty() ? tr("Connecting to %1…").arg(side.shown.title) : reason;
+        showOutcome(*m_undecided, tr("Connecting to %1…").arg(m_sides.at(i).shown.title), state.reason);
     }
-    m_summary->setText(text);
+}
+
+/// Shows the differences, or says why the list has none.
+void CompareDialog::showResult()
+{
+    const QList<Difference> &all = m_job->differences();
+    const QLocale locale;
+    m_summary->setText(isOnePair() ? keysSummary()
+                                   //: %1 to %3 are numbers of resources.
+                                   : tr("Differences: %1 of %2 are shown. Equal: %3.")
+                                         .arg(locale.toString(m_list->topLevelItemCount()), locale.toString(all.size()),
+                                              locale.toString(m_job->equalCount())));
+    const QString leftOut = m_keys ? tr("Schemas and web-hooks are not compared.")
+                                   : tr("Tokens, policies, secrets and rollouts are not compared.");
+    const bool isEqualPair = isOnePair() && !all.first().texts[0].isNull() && m_keys->changes().changes().isEmpty();
+    const bool onlyHostsDiffer = !m_hosts->isChecked() && std::ranges::all_of(all, isAboutHost, &Difference::path);
+    if (isEqualPair)
+        showOutcome(*m_equal, tr("The two applications are equal"), leftOut);
+    else if (m_list->topLevelItemCount() > 0)
+        m_views->setCurrentIndex(0);
+    else if (!all.isEmpty() && !onlyHostsDiffer)
+        showOutcome(*m_undecided, tr("No difference matches the filters"));
+    else if (m_job->hasGaps() || !m_job->hidden().isEmpty())
+        showOutcome(*m_undecided, tr("No differences, but not everything could be compared"));
+    else if (!all.isEmpty())
+        showOutcome(*m_equal, tr("Only the hosts differ"), leftOut);
+    else if (m_keys && m_job->equalCount() == 0)
+        //: Both are patterns for names, such as staging-*.
+        showOutcome(*m_undecided, tr("No application matches %1 or %2").arg(titleOf(0), titleOf(1)));
+    else
+        showOutcome(*m_equal, equalText(), leftOut);
+}
+
+QString CompareDialog::equalText() const
+{
+    const auto count = static_cast<int>(m_job->equalCount());
+    if (m_keys)
+        return tr("Equal: %Ln pair(s) of applications", nullptr, count);
+    return isOfNodes() ? tr("Equal: %Ln resource(s) on each node", nullptr, count)
+                       : tr("Equal: %Ln resource(s) on each side", nullptr, count);
+}
+
+void CompareDialog::showOutcome(EmptyState &outcome, const QString &title, const QString &hint)
+{
+    outcome.setTexts(title, hint);
+    m_views->setCurrentWidget(&outcome);
 }
 
 QString CompareDialog::kindText(Kind kind) const
@@ -326,9 +431,9 @@ QString CompareDialog::kindText(Kind kind) const
         break;
     case Kind::OnlyLeft:
         //: A resource exists only there. %1: name of a cluster or a file, or a time.
-        return tr("only in %1").arg(m_sides[0].shown.title);
+        return tr("only in %1").arg(titleOf(0));
     case Kind::OnlyRight:
-        return tr("only in %1").arg(m_sides[1].shown.title);
+        return tr("only in %1").arg(titleOf(1));
     case Kind::Different:
         //: A resource exists in two clusters, but with different contents.
         return tr("different");
@@ -341,8 +446,10 @@ QString CompareDialog::kindText(Kind kind) const
 Plan CompareDialog::planFor(size_t to) const
 {
     const Side &side = m_sides.at(to);
-    if (side.content.application)
-        return CopyPlan::ofKeys(m_job->differences().first(), 1 - to, *side.content.application, isOneCluster());
+    if (m_keys) {
+        const Difference pair = shownDifference();
+        return CopyPlan::ofKeys(pair, 1 - to, *pair.pair.at(to), isOneCluster());
+    }
     Plan plan = CopyPlan::ofResources(selectedFor(to), 1 - to, isOverTime());
     if (!side.leftOut->isEmpty())
         plan.preselect = [earlier = *side.leftOut](ChangeSet &set) { set.leaveOutAgain(earlier.value(set.path())); };
@@ -354,7 +461,7 @@ void CompareDialog::copyTo(size_t to)
 {
     const Side &side = m_sides.at(to);
     Plan plan = planFor(to);
-    const QString name = titleOf(to);
+    const QString name = nameOf(to);
     //: Title of a dialog. %1: name of a cluster. %2: a time.
     plan.title = isOverTime() ? tr("Restore %1 to Its State at %2").arg(name, m_sides.at(1 - to).shown.title)
                               //: Title of a dialog. %1: name of a cluster.
@@ -394,19 +501,28 @@ void CompareDialog::retranslate()
     const QString right = titleOf(1);
     //: Title of a dialog. Both are names of clusters or files, or times.
     setHeading(tr("Compare %1 With %2").arg(left, right));
-    m_diff->setTitles(left, right);
+    if (!m_keys)
+        m_diff->setTitles(left, right);
     for (int i = 0; i < m_kinds->count(); ++i)
         m_kinds->setItemText(i, kindText(static_cast<Kind>(i)));
     m_kinds->setAccessibleName(tr("Which differences are shown"));
-    m_filter->setPlaceholderText(tr("Filter by path"));
+    m_filter->setPlaceholderText(m_keys ? tr("Filter by name") : tr("Filter by path"));
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_hosts->setText(tr("&Hosts"));
-    m_hosts->setToolTip(tr("The hosts of two clusters always differ"));
-    m_list->setHeaderLabels({tr("Resource"), tr("Difference")});
+    m_hosts->setToolTip(isOneCluster() ? QString() : tr("The hosts of two clusters always differ"));
+    m_list->setHeaderLabels({m_keys ? tr("Application") : tr("Resource"), tr("Difference")});
     m_list->setAccessibleName(tr("Differences"));
+    cancelButton().setText(tr("&Close"));
+    labelCopyButtons();
+    showRows(std::max(0, m_list->currentIndex().row()));
+    showSummary();
+}
+
+void CompareDialog::labelCopyButtons()
+{
     for (size_t i = 0; i < m_copy.size(); ++i) {
         const Side &side = m_sides.at(i);
-        const QString name = fontMetrics().elidedText(titleOf(i), Qt::ElideMiddle, 360).replace(u'&', u"&&"_s);
+        const QString name = fontMetrics().elidedText(nameOf(i), Qt::ElideMiddle, 360).replace(u'&', u"&&"_s);
         //: Button: brings back the earlier versions of the selected resources.
         m_copy.at(i)->setText(isOverTime() ? tr("&Restore…")
                                            //: Button: copies the selected resources to a cluster. %1: its name.
@@ -414,9 +530,6 @@ void CompareDialog::retranslate()
         m_copy.at(i)->setToolTip(side.shown.isReadOnly ? tr("This connection is read-only")
                                                        : tr("Shows the difference before anything is sent"));
     }
-    cancelButton().setText(tr("&Close"));
-    showRows(std::max(0, m_list->currentIndex().row()));
-    showSummary();
 }
 
 } // namespace nesoi

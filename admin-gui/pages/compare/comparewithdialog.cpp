@@ -5,6 +5,7 @@
 
 #include "shell/connection/savedconnections.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QComboBox>
@@ -12,6 +13,7 @@
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRadioButton>
 
 #include <utility>
 
@@ -28,6 +30,12 @@ CompareWithDialog::CompareWithDialog(QString cluster, const QList<Connection> &s
     , m_application(new QLineEdit(this))
     , m_label(new Label(Label::Rank::Body, this))
     , m_other(new QComboBox(this))
+    , m_byCluster(new QRadioButton(this))
+    , m_byPatterns(named("byPatterns", new QRadioButton(this)))
+    , m_patternFields(new QWidget(this))
+    , m_patterns{named("leftPattern", new QLineEdit(u"staging-*"_s, this)),
+                 named("rightPattern", new QLineEdit(u"prod-*"_s, this))}
+    , m_patternHint(new Label(Label::Rank::Hint, this))
     , m_problem(new Label(Label::Rank::Problem, this))
     , m_file(addButton(u"file"_s))
     , m_compare(addButton(u"compare"_s))
@@ -43,10 +51,24 @@ CompareWithDialog::CompareWithDialog(QString cluster, const QList<Connection> &s
     m_application->hide();
     m_applicationLabel->setBuddy(m_application);
     m_applicationLabel->hide();
-    addContent({m_applicationLabel, m_application, m_label, m_other, m_problem, freeSpace});
+    m_label->hide();
+    m_byCluster->setChecked(true);
+    boxColumn(6, {boxRow(8, {m_patterns[0], m_patterns[1]}), m_patternHint}, m_patternFields);
+    addContent({m_applicationLabel, m_application, m_label, m_byCluster, m_other, m_byPatterns, m_patternFields,
+                m_problem, freeSpace});
+    setTabOrder(m_application, m_byCluster);
+    setTabOrder(m_byCluster, m_other);
     setMinimumWidth(520);
 
     connect(m_other, &QComboBox::editTextChanged, this, &CompareWithDialog::check);
+    connect(m_other, &QComboBox::editTextChanged, this, [this] { m_byCluster->setChecked(true); });
+    connect(m_byPatterns, &QRadioButton::toggled, this, &CompareWithDialog::check);
+    for (QLineEdit *field : m_patterns) {
+        connect(field, &QLineEdit::textChanged, this, [this] {
+            m_byPatterns->setChecked(true);
+            check();
+        });
+    }
     // Editable boxes do not pass Enter on to the dialog.
     connect(m_other->lineEdit(), &QLineEdit::returnPressed, m_compare, &QPushButton::click);
     connect(m_file, &QPushButton::clicked, this, &CompareWithDialog::askForFile);
@@ -60,7 +82,9 @@ void CompareWithDialog::askForApplication(const ResourcePath &own, const QString
     m_ownApplication = own;
     m_other->insertItem(0, m_cluster);
     m_other->setCurrentIndex(0);
-    m_file->hide();
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_file, m_byCluster, m_byPatterns, m_patternFields})
+        widget->hide();
+    m_label->show();
     m_applicationLabel->show();
     m_application->show();
     m_application->setCompleter(new QCompleter(suggestions, this));
@@ -96,8 +120,23 @@ Result<Connection, AddressError> CompareWithDialog::chosen() const
     return findSaved(m_saved, Connection{{}, *addresses});
 }
 
+void CompareWithDialog::checkPatterns()
+{
+    const auto left = NamePattern::parse(m_patterns[0]->text());
+    const auto right = NamePattern::parse(m_patterns[1]->text());
+    QString problem;
+    if (!left || !right)
+        problem = tr("Each pattern must be a valid name with exactly one *.");
+    else if (left == right)
+        problem = tr("The two patterns must differ.");
+    m_problem->showText(problem);
+    m_compare->setEnabled(problem.isEmpty());
+}
+
 void CompareWithDialog::check()
 {
+    if (m_byPatterns->isChecked())
+        return checkPatterns();
     const Result<Connection, AddressError> connection = chosen();
     const bool isInvalid = !connection && !isOwnCluster() && !m_other->currentText().trimmed().isEmpty();
     m_problem->setText(isInvalid ? connection.error().text : QString());
@@ -111,7 +150,11 @@ void CompareWithDialog::choose()
 {
     const Result<Connection, AddressError> connection = chosen();
     accept();
-    if (isOwnCluster())
+    const auto left = NamePattern::parse(m_patterns[0]->text());
+    const auto right = NamePattern::parse(m_patterns[1]->text());
+    if (m_byPatterns->isChecked() && left && right)
+        Q_EMIT patternsChosen(*left, *right);
+    else if (isOwnCluster())
         Q_EMIT ownClusterChosen();
     else if (connection)
         Q_EMIT clusterChosen(*connection);
@@ -137,6 +180,12 @@ void CompareWithDialog::retranslate()
     setHeading(tr("Compare %1 With").arg(m_ownApplication ? QString::fromLatin1(m_ownApplication->name()) : m_cluster));
     m_applicationLabel->setText(tr("&Application"));
     m_label->setText(tr("&Saved connection, or address of a node"));
+    m_byCluster->setText(m_label->text());
+    m_other->setAccessibleName(m_label->text().remove(u'&'));
+    m_byPatterns->setText(tr("&Pairs of applications in this cluster"));
+    m_patterns[0]->setAccessibleName(tr("Pattern for the left side"));
+    m_patterns[1]->setAccessibleName(tr("Pattern for the right side"));
+    m_patternHint->setText(tr("The * stands for the part of the name that both applications of a pair share."));
     //: Button: compares the cluster with an exported file.
     m_file->setText(tr("&File…"));
     cancelButton().setText(tr("Cancel"));

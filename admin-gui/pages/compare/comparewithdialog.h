@@ -3,22 +3,26 @@
 
 #pragma once
 
+#include "client/jobs/namepattern.h"
 #include "resource/resourcepath.h"
 #include "shell/connection/connection.h"
 #include "shell/look/dialog.h"
 
+#include <array>
 #include <optional>
 
 class QComboBox;
 class QLineEdit;
 class QPushButton;
+class QRadioButton;
 
 namespace nesoi
 {
 
 class Label;
 
-/// Asks for another cluster or an exported file with which the user wants to compare a cluster.
+/// Asks for another cluster or an exported file with which the user wants to compare a cluster, or for two
+/// patterns for its own applications.
 class CompareWithDialog : public Dialog
 {
     Q_OBJECT
@@ -34,11 +38,13 @@ public:
 Q_SIGNALS:
     void ownClusterChosen();
     void clusterChosen(const nesoi::Connection &connection);
+    void patternsChosen(const nesoi::NamePattern &left, const nesoi::NamePattern &right);
     void fileChosen(const QString &file);
 
 private:
     void retranslate();
     void check();
+    void checkPatterns();
     void choose();
     void askForFile();
     [[nodiscard]] bool isOwnCluster() const;
@@ -52,6 +58,11 @@ private:
     QLineEdit *m_application;
     Label *m_label;
     QComboBox *m_other;
+    QRadioButton *m_byCluster; ///< It replaces m_label, unless an application is compared.
+    QRadioButton *m_byPatterns;
+    QWidget *m_patternFields;
+    std::array<QLineEdit *, 2> m_patterns;
+    Label *m_patternHint;
     Label *m_problem;
     QPushButton *m_file;
     QPushButton *m_compare;

@@ -17,13 +17,15 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-MemberDetail::MemberDetail(QAction &connectHere, QAction &copyAddress, QAction &remove, QWidget *parent)
+MemberDetail::MemberDetail(QAction &connectHere, QAction &compare, QAction &copyAddress, QAction &remove,
+                           QWidget *parent)
     : QFrame(parent)
     , m_address(named("address", new Label(Label::Rank::Heading, this)))
     , m_state(new Label(Label::Rank::Body, this))
     , m_more(new Label(Label::Rank::Hint, this))
     , m_hints(named("hints", new Label(Label::Rank::Warning, this)))
     , m_connect(buttonFor(connectHere))
+    , m_compare(buttonFor(compare))
     , m_copy(buttonFor(copyAddress))
 {
     setObjectName(u"memberDetail"_s);
@@ -34,7 +36,7 @@ MemberDetail::MemberDetail(QAction &connectHere, QAction &copyAddress, QAction &
 
     boxColumn(11,
               {boxColumn(3, {m_address, m_state, m_more, m_hints}),
-               boxRow(8, {m_connect, m_copy, buttonFor(remove), freeSpace})},
+               boxRow(8, {m_connect, m_compare, m_copy, buttonFor(remove), freeSpace})},
               this)
         ->setContentsMargins(16, 12, 16, 14);
     showNone();

@@ -23,7 +23,8 @@ class MemberDetail : public QFrame
 public:
     /// The buttons trigger these actions and show their texts. After a change of the language, the caller must call
     /// showMember() again.
-    MemberDetail(QAction &connectHere, QAction &copyAddress, QAction &remove, QWidget *parent = nullptr);
+    MemberDetail(QAction &connectHere, QAction &compare, QAction &copyAddress, QAction &remove,
+                 QWidget *parent = nullptr);
 
     void showMember(const MemberStatus &member, const ClusterStatus &cluster);
     void showNone();
@@ -38,6 +39,7 @@ private:
     Label *m_more;
     Label *m_hints;
     QPushButton *m_connect;
+    QPushButton *m_compare;
     QPushButton *m_copy;
 };
 

@@ -13,6 +13,7 @@
 #include "models/membertexts.h"
 #include "models/statustexts.h"
 #include "pages/cluster/clusterrecorder.h"
+#include "pages/compare/comparedialog.h"
 #include "pages/members/memberdetail.h"
 #include "pages/members/removenodedialog.h"
 #include "shell/banner/bannerstack.h"
@@ -72,6 +73,7 @@ MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget
     , m_context(std::move(context))
     , m_recorder(recorder)
     , m_connectHere(named("connectHere", new QAction(symbol(u"connection"_s), {}, this)))
+    , m_compare(named("compareNode", new QAction(symbol(u"sidebyside"_s), {}, this)))
     , m_copyAddress(named("copyAddress", new QAction(symbol(u"copy"_s), {}, this)))
     , m_remove(named("removeNode", new QAction(symbol(u"remove"_s), {}, this)))
     , m_title(new Label(Label::Rank::Title, this))
@@ -80,7 +82,7 @@ MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget
     , m_model(new MemberModel(this))
     , m_sorted(new QSortFilterProxyModel(this))
     , m_table(named("nodes", new QTableView(this))) // Compat(0.3.0): ignores its saved columns.
-    , m_detail(new MemberDetail(*m_connectHere, *m_copyAddress, *m_remove, this))
+    , m_detail(new MemberDetail(*m_connectHere, *m_compare, *m_copyAddress, *m_remove, this))
     , m_tabs(new QTabWidget(this))
     , m_loadState(named("loadState", new Label(Label::Rank::Hint, this)))
     , m_plots(new NodePlots(this))
@@ -121,7 +123,7 @@ void MembersPage::setUpTable()
 void MembersPage::createLayout()
 {
     for (QWidget *view : std::initializer_list<QWidget *>{m_map, m_table}) {
-        view->addActions({m_connectHere, m_copyAddress, m_remove});
+        view->addActions({m_connectHere, m_compare, m_copyAddress, m_remove});
         view->setContextMenuPolicy(Qt::ActionsContextMenu);
     }
     const auto addTab = [this](std::initializer_list<BoxItem> items) {
@@ -160,6 +162,10 @@ void MembersPage::connectSignals()
     connect(m_table, &QTableView::activated, m_detail, &MemberDetail::focusFirst);
     connect(m_connectHere, &QAction::triggered, this, &MembersPage::connectToSelected);
     connect(m_copyAddress, &QAction::triggered, this, &MembersPage::copy);
+    connect(m_compare, &QAction::triggered, this, [this] {
+        if (const MemberStatus *member = selectedMember())
+            CompareDialog::openForNodes(m_context.client, *member, *this);
+    });
     connect(m_remove, &QAction::triggered, this, [this] {
         if (const MemberStatus *member = selectedMember())
             (new RemoveNodeDialog(m_context, *member, this))->open();
@@ -168,7 +174,9 @@ void MembersPage::connectSignals()
 
 QList<PageEntry> MembersPage::entries() const
 {
-    return {{WindowMenus::Menu::Edit, m_copyAddress}, {WindowMenus::Menu::Go, m_connectHere}};
+    return {{WindowMenus::Menu::Edit, m_copyAddress},
+            {WindowMenus::Menu::Edit, m_compare},
+            {WindowMenus::Menu::Go, m_connectHere}};
 }
 
 void MembersPage::select(const QString &id)
@@ -288,6 +296,7 @@ void MembersPage::showSelected()
     m_copyAddress->setEnabled(member != nullptr);
     const bool isEntry = member != nullptr && member->id == cluster.self && m_context.client.isOnline();
     m_connectHere->setEnabled(member != nullptr && !isEntry && m_context.client.addressOf(*member).has_value());
+    m_compare->setEnabled(m_connectHere->isEnabled() && m_context.client.isOnline());
 }
 
 void MembersPage::connectToSelected()
@@ -321,6 +330,8 @@ void MembersPage::retranslate()
                               .arg(client.status().cluster, MemberTexts::isolated(client.state().node.toText())));
     //: Connects the console to the selected node of the cluster.
     m_connectHere->setText(tr("Connect to this &Node"));
+    //: Compares the data of the selected node with that of the node to which the console is connected.
+    m_compare->setText(tr("Co&mpare With This Node"));
     m_copyAddress->setText(tr("Copy A&ddress"));
     m_remove->setText(tr("&Remove from Cluster…"));
     m_table->setAccessibleName(tr("Nodes"));

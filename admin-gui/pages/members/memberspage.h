@@ -64,6 +64,7 @@ private:
     bool m_isSelecting = false; ///< The page is updating the selection in its views, so it ignores their signals.
 
     QAction *m_connectHere;
+    QAction *m_compare;
     QAction *m_copyAddress;
     QAction *m_remove;
     Label *m_title;
