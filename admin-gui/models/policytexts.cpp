@@ -55,7 +55,7 @@ QStringList PolicyTexts::rulesBeyond(const Policy &policy, const Policy &other)
     //: The floor is the share of a service's hosts that discovery keeps listing, even if they have expired.
     add(Floor, tr("The floor is %1 percent.").arg(policy.floor));
     //: %1: a number of instances or a percentage.
-    limit(RestartBudget, policy.restartBudget, tr("Simultaneous restarts are limited to %1."));
+    limit(RestartBudget, policy.restartBudget, tr("The restart budget is %1."));
     for (const PolicyRule rule : {Rollouts, Emergency})
         add(rule,
             policy.emergency.isEmpty()
@@ -72,8 +72,12 @@ QString PolicyTexts::describe(const Policy &policy)
 
 QString PolicyTexts::mainRule(const Policy &policy)
 {
-    if (policy.restartBudget && policy.floor == 0)
-        return tr("Restart budget");
+    if (policy.restartBudget) {
+        const QString budget = QString::fromStdString(policy.restartBudget->toText());
+        //: What a policy requires, in very few words. The restart budget is a number of instances or a percentage.
+        return policy.floor == 0 ? tr("Budget %1").arg(budget)
+                                 : tr("%1% floor, budget %2").arg(QString::number(policy.floor), budget);
+    }
     if (policy.coversServices())
         //: Here and in the next two texts: what a policy requires, in very few words.
         return tr("%1% floor").arg(policy.floor);

@@ -122,7 +122,14 @@ void PoliciesPageTest::saysWhatIsLostAndAppliesThePreset()
     QVERIFY(!showsText(*dialog, u"Waves"_s) && click(*dialog, u"preset"_s) && click(*dialog, u"create"_s));
     QTRY_COMPARE(f.column("policies", 2).value(0), u"50% floor"_s);
     QTRY_COMPARE(page.findChild<QLineEdit *>(u"floor"_s)->text(), u"50%"_s);
+
+    QTRY_VERIFY(!page.findChild<CreateDialog *>());
+    fill(page, "restart_budget", "25%");
+    QVERIFY(click(page, u"preset"_s) && click(page, u"save"_s) && PlanReview(page).send());
+    QTRY_COMPARE(f.column("policies", 2).value(0), u"50% floor, budget 25%"_s);
     f.picture(u"policy-floor"_s);
+    fill(page, "restart_budget", "");
+    QVERIFY(click(page, u"save"_s) && PlanReview(page).text().contains(u"The restart budget is 25%."));
 }
 
 void PoliciesPageTest::findsTheSameLossesAsTheNode()

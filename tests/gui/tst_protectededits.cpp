@@ -98,6 +98,7 @@ void ProtectedEditsTest::aDeveloperProposesAndSeesTheRejection()
     Fixture f;
     QVERIFY(f.begin(R"({"/app": "write", "/srv": "read"})", "olga"));
     QVERIFY(button(f.window(), u"policyLock"_s)->toolTip().contains(u"at least 120 s"));
+    QCOMPARE(button(f.window(), u"policyLock"_s)->text(), u"Protected"_s);
     QVERIFY(f.post("/app/shop/rollout", "a: 1\n") && f.propose());
     QTRY_COMPARE(f.waiting(), 1);
     const PlanReview review(f.window());

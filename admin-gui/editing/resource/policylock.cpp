@@ -23,6 +23,7 @@ PolicyLock::PolicyLock(ClusterClient &client, QWidget *parent)
 {
     setIcon(symbol(u"secrets"_s));
     setAutoRaise(true);
+    setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     connect(this, &QToolButton::clicked, this,
             [this] { QToolTip::showText(mapToGlobal(rect().center()), toolTip(), this); });
     connect(&PolicyWatch::of(client), &PolicyWatch::changed, this, [this] { read(m_path); });
@@ -53,8 +54,8 @@ void PolicyLock::read(const std::optional<ResourcePath> &path)
 void PolicyLock::setPolicy(std::optional<Policy> policy)
 {
     m_policy = std::move(policy);
-    setText(m_policy ? PolicyTexts::mainRule(*m_policy) : QString());
-    setToolButtonStyle(needsApproval() ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    //: Beside the name of an application that a policy covers.
+    setText(tr("Protected"));
     setToolTip(m_policy ? PolicyTexts::describe(*m_policy) : QString());
     setVisible(m_policy.has_value());
     Q_EMIT changed();

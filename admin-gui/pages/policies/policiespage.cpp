@@ -32,7 +32,8 @@ ListPage::Texts PoliciesPage::texts() const
             //: Titles of columns: the name of a policy, the paths that it covers, and its main rule.
             .columns = {tr("Name"), tr("Covers"), tr("Requires")},
             .none = tr("There are no policies yet"),
-            .purpose = tr("A policy protects applications: each change needs a rollout, and perhaps approvals.")};
+            .purpose = tr("A policy protects applications: each change needs a rollout, and perhaps approvals. "
+                          "For services, it sets a floor and a restart budget.")};
 }
 
 void PoliciesPage::addRow(QTreeWidget &list, const QByteArray &document) const

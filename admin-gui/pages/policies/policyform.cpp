@@ -33,7 +33,9 @@ PolicyForm::PolicyForm(JsonEditor &json)
         {"floor", Type::Text, QT_TR_NOOP("Floor"),
          QT_TR_NOOP("A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those "
                     "that have expired.")},
-        {"restart_budget", Type::Number, QT_TR_NOOP("Restart budget"), share},
+        {"restart_budget", Type::Number, QT_TR_NOOP("Restart budget"),
+         QT_TR_NOOP("How many instances of a service may restart or reload for a new version at once: a number, or a "
+                    "percentage such as 25%. The others wait for their turn.")},
         {"approvals", Type::Number, QT_TR_NOOP("Approvals that a change needs")},
         {"approvers", Type::List, QT_TR_NOOP("Who may approve"),
          QT_TR_NOOP(
