@@ -6,15 +6,18 @@
 #include "app/signindialog.h"
 #include "keyfile.h"
 #include "pagewindow.h"
+#include "resource/token.h"
 #include "restclient.h"
 
 #include <QCheckBox>
+#include <QDateTime>
 #include <QJsonObject>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPointer>
 
 #include <algorithm>
+#include <chrono>
 
 namespace nesoi
 {
@@ -49,6 +52,13 @@ inline QByteArray createToken(quint16 port, const KeyFile &key, const QByteArray
 {
     const QByteArray body = R"({"name": ")" + name + R"(", "allow": )" + rules + '}';
     return jsonOf(RestClient(port).put("/tokens/" + name, body, adminField(key))).value(u"token").toString().toLatin1();
+}
+
+/// Returns the document of a token that may write everything. lifetime: negative if it has expired.
+[[nodiscard]] inline QByteArray expiringTokenBody(const QByteArray &name, std::chrono::seconds lifetime)
+{
+    const QByteArray expires = printExpiry((QDateTime::currentSecsSinceEpoch() + lifetime.count()) * 1'000'000);
+    return R"({"name": ")" + name + R"(", "allow": {"/": "write"}, "expires": ")" + expires + "\"}";
 }
 
 /// Returns whether a visible label contains this text.

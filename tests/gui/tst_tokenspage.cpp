@@ -116,6 +116,7 @@ private Q_SLOTS:
     void showsARevokedTokenAndItsNewSecret();
     void keepsTrustAndQuota();
     void rotatesWithAndWithoutAnOverlap();
+    void marksTheTokensThatCauseTheBadge();
     void deletesAToken();
     void openClusterHasNoTokens();
     void editorsAreReadOnlyWithoutWriteAccess();
@@ -394,6 +395,31 @@ void TokensPageTest::rotatesWithAndWithoutAnOverlap()
     }
     const QByteArray history = fixture.send({.path = "/tokens/ci/history"}).body;
     QVERIFY2(history.contains("overlap of 3600 s") && history.contains("ticket 7"), history.constData());
+}
+
+void TokensPageTest::marksTheTokensThatCauseTheBadge()
+{
+    KeyedConsole f;
+    QVERIFY(f.start() && f.signIn());
+    f.window().resize(1280, 720);
+    f.window().open({pageId::tokens});
+    const auto put = [&f](const QByteArray &name, int hours) {
+        return f.write("/tokens/" + name, expiringTokenBody(name, std::chrono::hours(hours)));
+    };
+    const auto marked = [&f] {
+        QStringList names;
+        for (QTreeWidgetItemIterator row(f.window().findChild<QTreeWidget *>(u"tokens"_s)); *row; ++row) {
+            if (!(*row)->icon(2).isNull())
+                names << (*row)->text(0);
+        }
+        return names;
+    };
+    QVERIFY(put("late", 10'000) && put("past", -1));
+    QTRY_COMPARE(marked(), QStringList{u"past"_s});
+    QCOMPARE(f.column("tokens", 2).last(), u"expired"_s);
+    f.picture(u"tokens-expired"_s);
+    QVERIFY(put("past", 10'000));
+    QTRY_COMPARE(marked(), QStringList());
 }
 
 void TokensPageTest::deletesAToken()

@@ -3,22 +3,28 @@
 
 #include "pages/tokens/tokenspage.h"
 
+#include "client/catalog/statuswatch.h"
 #include "editing/collection/requestdialog.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
 #include "editing/resource/secretdialog.h"
+#include "editing/resource/statusdelegate.h"
 #include "editor/text/jsontext.h"
 #include "models/agetext.h"
+#include "models/statustexts.h"
 #include "pages/tokens/tokenform.h"
 #include "pages/tokens/tokenpresetfields.h"
 #include "resource/canonicaljson.h"
 #include "resource/token.h"
 #include "shell/look/controls.h"
 
+#include <QDateTime>
 #include <QPushButton>
 #include <QSpinBox>
 #include <QTreeWidget>
+
+#include <algorithm>
 
 namespace nesoi
 {
@@ -47,7 +53,22 @@ TokensPage::TokensPage(const PageContext &context)
 {
     connect(m_rotate, &QAction::triggered, this, &TokensPage::rotate);
     connect(&editor(), &ResourceEditor::read, this, &TokensPage::enableRotation, Qt::QueuedConnection);
+    connect(&StatusWatch::of(m_context.client), &StatusWatch::changed, this, &TokensPage::followStatus);
+    onEvents(*this, {QEvent::PaletteChange}, [this] { read(); }); // The marks have the colours of the theme.
     setDetail(&editor());
+}
+
+void TokensPage::followStatus()
+{
+    QList<AttentionEntry> problems;
+    for (const AttentionEntry &entry : StatusWatch::of(m_context.client).report().entries) {
+        if (entry.isProblem() && entry.path.startsWith("/tokens/"))
+            problems << entry;
+    }
+    if (problems == m_problems)
+        return;
+    m_problems = problems;
+    read();
 }
 
 ListPage::Texts TokensPage::texts() const
@@ -68,10 +89,17 @@ void TokensPage::addRow(QTreeWidget &list, const QByteArray &document) const
     const auto token = parseToken(document);
     if (!token)
         return;
-    const QString expiry = token->expires == Token().expires ? tr("never") : shortTimeText(token->expires);
-    //: State of a token, in place of the time at which it expires.
-    const QString state = token->isRevoked ? tr("secret revoked") : expiry;
+    QString state = token->expires == Token().expires ? tr("never") : shortTimeText(token->expires);
+    if (token->isRevoked || token->expires / 1000 <= QDateTime::currentMSecsSinceEpoch())
+        //: State of a token, in place of the time at which it expires.
+        state = token->isRevoked ? tr("secret revoked") : tr("expired");
     QTreeWidgetItem *item = addTextRow(list, {QString::fromUtf8(token->name), summaryOf(token->rules), state});
+    const auto problem = std::ranges::find(m_problems, QByteArray("/tokens/" + token->name), &AttentionEntry::path);
+    if (problem != m_problems.end()) {
+        const StatusTexts::Description description = StatusTexts::describe(*problem);
+        item->setIcon(2, StatusLook::of(*problem).icon);
+        item->setToolTip(2, description.summary + u'\n' + description.nextStep);
+    }
     if (token->isRevoked)
         item->setToolTip(2, tr("This token cannot be used. Delete it, or save a change to get a new secret."));
 }

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "client/catalog/attentionreport.h"
 #include "editing/collection/documentspage.h"
 
 namespace nesoi
@@ -21,10 +22,12 @@ private:
     void addRow(QTreeWidget &list, const QByteArray &document) const override;
     std::optional<ResourcePath> showCurrent() override;
     void openCreateDialog(const QString &application) override;
+    void followStatus();
     void enableRotation();
     void rotate();
 
     QAction *m_rotate;
+    QList<AttentionEntry> m_problems; ///< The entries of the status that are about tokens
 };
 
 } // namespace nesoi
