@@ -18,6 +18,7 @@
 #include "pages/overview/overviewpage.h"
 #include "pages/search/hitmodel.h"
 #include "pages/search/searchpage.h"
+#include "pagewindow.h"
 #include "reservedport.h"
 #include "restclient.h"
 #include "shell/banner/bannerstack.h"
@@ -29,6 +30,7 @@
 #include "waitfor.h"
 
 #include <QCheckBox>
+#include <QLabel>
 #include <QLineEdit>
 #include <QListView>
 #include <QListWidget>
@@ -54,6 +56,7 @@ private Q_SLOTS:
     void clientAcceptsTheAddressesOfTheWindow();
     void showsTheConnectionState_data();
     void showsTheConnectionState();
+    void aFailedFirstConnectionKeepsItsForm();
     void connectsAndReportsAFailOver();
     void showsThatItsNodeIsCutOffUntilItFindsAnotherOne();
     void leavesAStaleNodeAndWarnsIfThereIsNoOther();
@@ -137,6 +140,26 @@ void ConsoleTest::showsTheConnectionState()
     if (shown.phase != ShownConnection::Phase::None)
         shown.title = u"Mine"_s;
     QCOMPARE(ConnectionControl::shown(state, named, cluster, contact), shown);
+}
+
+void ConsoleTest::aFailedFirstConnectionKeepsItsForm()
+{
+    ConsoleFixture fixture;
+    MainWindow &window = fixture.console().window();
+    window.resize(1280, 720);
+    for (const QString &name : {u"a"_s, u"b"_s, u"c"_s, u"d"_s})
+        recordUse(fixture.settings(), {name, {name + u":1"_s}}, QDateTime::currentDateTimeUtc());
+    const ReservedPort port;
+    const auto *welcome = window.findChild<QWidget *>(u"welcome"_s);
+    welcome->findChild<QLineEdit *>(u"address"_s)->setText(u"127.0.0.1:%1"_s.arg(port.number()));
+    QVERIFY(click(*welcome, u"connect"_s));
+    QTRY_VERIFY(welcome->findChild<QLabel *>(u"problem"_s)->isVisible());
+    QVERIFY(button(*welcome, u"importContext"_s) && button(*welcome, u"copy"_s));
+    fixture.picture(u"first-connection-failed"_s);
+
+    NodeProcess node;
+    QVERIFY(node.start({u"--port"_s, QString::number(port.number())}));
+    QTRY_VERIFY(window.findChild<OverviewPage *>()->isVisible());
 }
 
 void ConsoleTest::connectsAndReportsAFailOver()

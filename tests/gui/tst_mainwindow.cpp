@@ -88,6 +88,7 @@ private Q_SLOTS:
     void goesBackByMouse();
     void pageActionsAreVisibleOnlyOnTheirPage();
     void escapeDismissesBanners();
+    void theLastChangeCanBeUndoneWithoutItsBanner();
     void paletteContainsEveryMenuEntry();
     void paletteCommandsApplyToThePreviousFocus();
     void choosesConnectionsByKeyboard();
@@ -184,17 +185,22 @@ void MainWindowTest::showsThePagesAfterConnecting()
 void MainWindowTest::showsWhyTheFirstConnectionFails()
 {
     QSignalSpy retry(m_window.get(), &MainWindow::retryRequested);
+    m_window->connectTo({u"Production"_s, {u"10.0.0.1:6553"_s}});
     m_window->setConnectionState({ShownConnection::Phase::Offline, u"Production"_s, u"10.0.0.1:6553"_s, u"Refused."_s});
     QVERIFY(!page(u"overview"_s).isVisible());
-    const QList<QLabel *> hints = m_window->findChildren<QLabel *>(u"hint"_s);
-    QVERIFY(std::any_of(hints.begin(), hints.end(),
-                        [](const QLabel *hint) { return hint->isVisible() && hint->text() == u"Refused."; }));
-    const QList<QPushButton *> buttons = m_window->findChildren<QPushButton *>();
-    for (QPushButton *button : buttons) {
-        if (button->isVisible() && button->text() == u"&Retry now")
-            button->click();
-    }
+    const auto *welcome = m_window->findChild<QWidget *>(u"welcome"_s);
+    const auto *problem = welcome->findChild<QLabel *>(u"problem"_s);
+    QVERIFY(problem->isVisible() && problem->text().startsWith(u"Refused."));
+    QCOMPARE(welcome->findChild<QLineEdit *>(u"address"_s)->text(), u"10.0.0.1:6553"_s);
+    key(Qt::Key_Return);
     QCOMPARE(retry.size(), 1);
+
+    QSignalSpy connectRequested(m_window.get(), &MainWindow::connectRequested);
+    key(Qt::Key_End);
+    key(Qt::Key_Backspace);
+    QVERIFY(!problem->isVisible());
+    key(Qt::Key_Return);
+    QCOMPARE(connectRequested.size(), 1);
 }
 
 void MainWindowTest::opensPagesByShortcutSidebarAndMenu()
@@ -283,6 +289,39 @@ void MainWindowTest::escapeDismissesBanners()
     QCOMPARE(m_window->banners().count(), 1);
     key(Qt::Key_Escape);
     QCOMPARE(m_window->banners().count(), 0);
+}
+
+void MainWindowTest::theLastChangeCanBeUndoneWithoutItsBanner()
+{
+    int undone = 0;
+    const Banner done{.text = u"Deleted."_s,
+                      .actions = {{u"Undo"_s, [&undone] { ++undone; }}},
+                      .key = u"result"_s,
+                      .offersUndo = true};
+    BannerStack &banners = m_window->banners();
+    const QAction &undo = action("undoLastChange");
+    QVERIFY(!undo.isEnabled());
+    banners.post(done);
+    key(Qt::Key_Escape);
+    QCOMPARE(banners.count(), 0);
+    banners.post({.text = u"Something else."_s});
+    key(Qt::Key_Z, Qt::ControlModifier);
+    QCOMPARE(undone, 0);
+    key(Qt::Key_Z, Qt::ControlModifier | Qt::AltModifier);
+    QCOMPARE(undone, 1);
+    key(Qt::Key_K, Qt::ControlModifier);
+    QTest::keyClicks(m_window->focusWidget(), u"undo l"_s);
+    key(Qt::Key_Return);
+    QCOMPARE(undone, 2);
+
+    banners.post({.text = u"This cannot be undone."_s, .key = done.key});
+    QVERIFY(!undo.isEnabled());
+    banners.post(done);
+    banners.remove(done.key);
+    QVERIFY(!undo.isEnabled());
+    banners.post(done);
+    m_window->clearHistory();
+    QVERIFY(!undo.isEnabled());
 }
 
 void MainWindowTest::paletteContainsEveryMenuEntry()
@@ -376,10 +415,9 @@ void MainWindowTest::updatesAllTextsForAnotherLanguage()
     QCoreApplication::installTranslator(&marks);
     QCoreApplication::processEvents();
 
-    const QSet<QString> ownNames{u"scripts/cluster"_s};
     QStringList missed;
-    const auto check = [&missed, &ownNames](const QObject &of, const QString &text) {
-        const bool isData = text.isEmpty() || text.startsWith(u"Page "_s) || ownNames.contains(text);
+    const auto check = [&missed](const QObject &of, const QString &text) {
+        const bool isData = text.isEmpty() || text.startsWith(u"Page "_s);
         if (!isData && !text.contains(u'‹'))
             missed << QLatin1StringView(of.metaObject()->className()) + u": "_s + text;
     };

@@ -232,7 +232,7 @@ void ConnectionsTest::welcomePageCopiesTheCommand()
 {
     WelcomePage page;
     child<QPushButton>(page, "copy").click();
-    QCOMPARE(QApplication::clipboard()->text(), u"scripts/cluster"_s);
+    QCOMPARE(QApplication::clipboard()->text(), u"nesoid --address 127.0.0.1 --port 6553 --data-file nesoi.db"_s);
 }
 
 void ConnectionsTest::dialogAddsByKeyboard()

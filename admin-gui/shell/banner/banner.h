@@ -29,6 +29,7 @@ struct Banner {
     QString key{}; ///< A new banner replaces the one with the same key; empty: replaces none.
     bool dismissible = true;
     std::chrono::milliseconds lifetime{0}; ///< The banner is removed after this time; 0: stays.
+    bool offersUndo = false; ///< The first action undoes a change. See BannerStack::undoLastChange().
 
     /// Returns a confirmation, which is removed after its lifetime.
     [[nodiscard]] static Banner done(const QString &text, const QString &key, std::chrono::milliseconds lifetime)

@@ -38,6 +38,10 @@ BannerStack::BannerStack(QWidget *parent)
 
 void BannerStack::post(const Banner &banner)
 {
+    if (banner.offersUndo)
+        setUndo(banner);
+    else if (m_undo && m_undo->key == banner.key)
+        setUndo({});
     if (m_toasts && banner.lifetime.count() > 0) {
         m_toasts->post(banner);
         return;
@@ -72,6 +76,8 @@ void BannerStack::post(const Banner &banner)
 
 void BannerStack::remove(const QString &key)
 {
+    if (m_undo && m_undo->key == key)
+        setUndo({});
     const auto views = m_views;
     for (BannerView *view : views) {
         if (view->banner().key == key)
@@ -83,6 +89,7 @@ void BannerStack::remove(const QString &key)
 
 void BannerStack::clear()
 {
+    setUndo({});
     while (!m_views.isEmpty())
         removeView(m_views.last());
     if (m_toasts)
@@ -96,6 +103,18 @@ bool BannerStack::dismissNewest()
     BannerView *newest = messages().value(0);
     removeView(newest);
     return newest != nullptr;
+}
+
+void BannerStack::undoLastChange()
+{
+    if (const std::optional<Banner> banner = m_undo) // A copy, because the action may post another banner.
+        banner->actions.first().run();
+}
+
+void BannerStack::setUndo(std::optional<Banner> banner)
+{
+    m_undo = std::move(banner);
+    Q_EMIT canUndoChanged(m_undo.has_value());
 }
 
 QList<BannerView *> BannerStack::messages() const

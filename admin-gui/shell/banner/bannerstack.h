@@ -8,6 +8,8 @@
 #include <QTimer>
 #include <QWidget>
 
+#include <optional>
+
 class QVBoxLayout;
 
 namespace nesoi
@@ -38,13 +40,18 @@ public:
     void clear();
     /// Removes the newest dismissible banner. Returns false if there is none.
     bool dismissNewest();
+    /// Runs the undo of the last banner that offered one, even if the user has dismissed that banner. The offer ends
+    /// if the program replaces or removes the banner.
+    void undoLastChange();
     [[nodiscard]] int count() const { return static_cast<int>(m_views.size()); }
 
 Q_SIGNALS:
     /// Emitted when the banner with the focus was removed. The receiver moves the focus to another widget.
     void focusLost();
+    void canUndoChanged(bool canUndo);
 
 private:
+    void setUndo(std::optional<Banner> banner);
     void removeView(BannerView *view);
     void removeLeastImportant();
     void moveToTop(BannerView *view);
@@ -55,6 +62,7 @@ private:
     QVBoxLayout *m_layout;
     BannerStack *m_toasts = nullptr;
     QList<BannerView *> m_views{}; ///< The newest first.
+    std::optional<Banner> m_undo{}; ///< The banner for undoLastChange()
     bool m_isPaged = false;
     qsizetype m_pageSize = 1;
     QTimer m_sameAction; ///< Active from a new message until the event loop runs again

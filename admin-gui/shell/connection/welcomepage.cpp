@@ -42,13 +42,14 @@ WelcomePage::WelcomePage(QWidget *parent)
     , m_manage(named("manage", new QPushButton(this)))
     , m_tryTitle(new Label(Label::Rank::Heading, this))
     , m_tryText(new Label(Label::Rank::Hint, this))
-    , m_command(new QLineEdit(u"scripts/cluster"_s, this))
+    , m_command(new QLineEdit(u"nesoid --address 127.0.0.1 --port %1 --data-file nesoi.db"_s.arg(defaultPort), this))
     , m_copy(named("copy", new QPushButton(this)))
 {
     setObjectName(u"welcome"_s);
     m_connect->setDefault(true);
     m_copy->setIcon(symbol(u"copy"_s));
     m_command->setReadOnly(true);
+    m_command->setCursorPosition(0);
     m_command->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_addressLabel->setBuddy(m_address);
     createLayout();
@@ -70,8 +71,8 @@ void WelcomePage::createLayout()
     icon->setPixmap(logo().pixmap(QSize(72, 72), devicePixelRatioF()));
 
     auto *card = new QWidget(this);
-    card->setMaximumWidth(560);
-    QLayout *greeting = boxColumn(16, {icon, boxColumn(8, {m_title, m_text})});
+    card->setMaximumWidth(660);
+    QLayout *greeting = boxRow(16, {icon, {boxColumn(8, {m_title, m_text}), 1}});
     QLayout *address = boxColumn(8, {m_addressLabel, boxRow(8, {{m_address, 1}, m_connect}), m_problem});
     QLayout *saved = boxColumn(8, {m_savedTitle, m_saved, boxRow(8, {m_import, m_manage, freeSpace})});
     QLayout *trial = boxColumn(8, {m_tryTitle, m_tryText, boxRow(8, {{m_command, 1}, m_copy})});
@@ -105,19 +106,45 @@ void WelcomePage::setSaved(const QList<Connection> &saved)
     m_manage->setVisible(!saved.isEmpty());
 }
 
+void WelcomePage::setAttempt(const QStringList &addresses)
+{
+    m_attempt = addresses;
+    m_address->setText(addresses.join(u", "_s));
+}
+
+void WelcomePage::setFailure(const QString &reason)
+{
+    m_failure = reason;
+    check();
+}
+
+/// The failure is hidden as soon as the user enters other addresses.
+bool WelcomePage::showsFailure() const
+{
+    const Result<QStringList, AddressError> addresses = parseAddresses(m_address->text());
+    return !m_failure.isEmpty() && addresses && *addresses == m_attempt;
+}
+
 void WelcomePage::check()
 {
     const Result<QStringList, AddressError> addresses = parseAddresses(m_address->text());
     const bool isInvalid = !addresses && !m_address->text().trimmed().isEmpty();
-    m_problem->setText(isInvalid ? addresses.error().text : QString());
-    m_problem->setVisible(isInvalid);
+    if (showsFailure())
+        m_problem->setText(m_failure + u'\n' + tr("The console keeps trying to connect."));
+    else
+        m_problem->setText(isInvalid ? addresses.error().text : QString());
+    m_problem->setVisible(!m_problem->text().isEmpty());
+    //: Button: connects to a cluster.
+    m_connect->setText(showsFailure() ? tr("&Retry now") : tr("&Connect"));
     m_connect->setEnabled(addresses.ok());
     markInvalid(*m_address, m_problem->text());
 }
 
 void WelcomePage::connectTo()
 {
-    if (const Result<QStringList, AddressError> addresses = parseAddresses(m_address->text()))
+    if (showsFailure())
+        Q_EMIT retryRequested();
+    else if (const Result<QStringList, AddressError> addresses = parseAddresses(m_address->text()))
         Q_EMIT connectRequested(Connection{{}, *addresses});
 }
 
@@ -126,16 +153,15 @@ void WelcomePage::retranslate()
     m_title->setText(tr("Welcome to Nesoi"));
     m_text->setText(tr("Connect to any node of your cluster. The console discovers the other nodes automatically."));
     m_addressLabel->setText(tr("A&ddress of a node"));
-    //: Button: connects to a cluster.
-    m_connect->setText(tr("&Connect"));
     m_savedTitle->setText(tr("Your connections"));
     //: Button: opens the list of saved connections.
     m_manage->setText(tr("&Manage connections…"));
     //: Button: opens a file with the addresses, the CA and a token of a cluster.
     m_import->setText(tr("&Import a context file…"));
     m_tryTitle->setText(tr("No cluster yet?"));
-    m_tryText->setText(tr("To start three nodes on this machine, run this command in Nesoi's source folder. Then "
-                          "connect to the address above."));
+    //: %1 is a port.
+    m_tryText->setText(
+        tr("To start a node on this computer, run this command. Then connect to 127.0.0.1:%1.").arg(defaultPort));
     m_command->setAccessibleName(tr("Command that starts a cluster"));
     //: Button: copies a command to the clipboard.
     m_copy->setText(tr("C&opy"));

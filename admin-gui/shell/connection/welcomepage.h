@@ -15,8 +15,8 @@ class QVBoxLayout;
 namespace nesoi
 {
 
-/// Shown while there is no connection. It has a field for an address, buttons for the saved connections, and a command
-/// that starts a cluster for testing.
+/// Shown while there is no connection, also if the first attempt has failed. It has a field for an address, buttons for
+/// the saved connections, and a command that starts a node for testing.
 class WelcomePage : public QWidget
 {
     Q_OBJECT
@@ -25,17 +25,24 @@ public:
     explicit WelcomePage(QWidget *parent = nullptr);
 
     void setSaved(const QList<Connection> &saved);
+    void setAttempt(const QStringList &addresses); ///< Puts the addresses that the console tries into the field.
+    void setFailure(const QString &reason); ///< Says why they cannot be reached. Empty: the attempt has not failed.
 
 Q_SIGNALS:
     void connectRequested(const nesoi::Connection &connection);
+    void retryRequested();
     void manageRequested();
     void importRequested();
 
 private:
     void createLayout();
+    [[nodiscard]] bool showsFailure() const;
     void check();
     void connectTo();
     void retranslate();
+
+    QStringList m_attempt;
+    QString m_failure;
 
     QLabel *m_title;
     QLabel *m_text;

@@ -35,6 +35,11 @@ WindowMenus::WindowMenus(QMenuBar &bar, Appearance &appearance, LanguageSwitch &
     , m_help(bar.addMenu(QString()))
 {
     fillEditMenu(*m_edit);
+    m_edit->addSeparator();
+    //: Undoes the last change that the user has sent to the cluster.
+    m_undo
+        = add(*m_edit, "undoLastChange", QT_TR_NOOP("Undo Last Cha&nge…"), &WindowMenus::undoChosen, {u"Ctrl+Alt+Z"_s});
+    setCanUndo(false);
     fillFileMenu();
     fillViewMenu(appearance, languageSwitch);
     fillGoMenu();
@@ -133,6 +138,11 @@ void WindowMenus::setCanNavigate(bool back, bool forward)
 {
     m_back->setEnabled(back);
     m_forward->setEnabled(forward);
+}
+
+void WindowMenus::setCanUndo(bool canUndo)
+{
+    m_undo->setEnabled(canUndo);
 }
 
 void WindowMenus::setConnectionState(const ShownConnection &state)

@@ -38,6 +38,7 @@ public:
     void addPageAction(Menu menu, QAction *action);
     void setCurrent(const QString &page);
     void setCanNavigate(bool back, bool forward);
+    void setCanUndo(bool canUndo);
     void setConnectionState(const ShownConnection &state);
     [[nodiscard]] QList<QAction *> tokenActions() const { return {m_signIn, m_signOut}; }
     void retranslate();
@@ -52,6 +53,7 @@ Q_SIGNALS:
     void compareChosen();
     void closeChosen();
     void quitChosen();
+    void undoChosen();
     void pageChosen(const QString &page);
     void backChosen();
     void forwardChosen();
@@ -84,6 +86,7 @@ private:
     QAction *m_compare = nullptr;
     QAction *m_beforeQuit = nullptr; ///< The separator above Close and Quit.
     QAction *m_belowPages = nullptr; ///< The separator below the pages.
+    QAction *m_undo = nullptr;
     QAction *m_back = nullptr;
     QAction *m_forward = nullptr;
     QList<std::pair<QAction *, const char *>> m_texts{}; ///< The actions of the window, with their untranslated texts

@@ -70,7 +70,6 @@ MainWindow::MainWindow(QSettings &settings, Appearance &appearance, LanguageSwit
     , m_waiting(new EmptyState(symbol(u"connection"_s), this))
     , m_signIn(m_waiting->addButton())
     , m_useHttps(m_waiting->addButton())
-    , m_retry(m_waiting->addButton())
     , m_pageStack(new QStackedWidget(this))
     , m_offline(new OfflineNotice(*m_banners, *m_pageStack, this))
     , m_palette(new CommandPalette(settings, this))
@@ -129,6 +128,8 @@ void MainWindow::connectSignals()
     connect(m_menus, &WindowMenus::compareChosen, this, &MainWindow::compareRequested);
     connect(m_menus, &WindowMenus::closeChosen, this, &QWidget::close);
     connect(m_menus, &WindowMenus::quitChosen, qApp, &QApplication::closeAllWindows);
+    connect(m_menus, &WindowMenus::undoChosen, m_banners, &BannerStack::undoLastChange);
+    connect(m_banners, &BannerStack::canUndoChanged, m_menus, &WindowMenus::setCanUndo);
     connect(m_menus, &WindowMenus::pageChosen, this, &MainWindow::choosePage);
     connect(m_menus, &WindowMenus::backChosen, this, &MainWindow::goBack);
     connect(m_menus, &WindowMenus::forwardChosen, this, &MainWindow::goForward);
@@ -146,7 +147,7 @@ void MainWindow::connectSignals()
     connect(m_signIn, &QPushButton::clicked, this, signIn);
     connect(m_offline, &OfflineNotice::signInRequested, this, signIn);
     connect(m_useHttps, &QPushButton::clicked, this, &MainWindow::httpsRequested);
-    connect(m_retry, &QPushButton::clicked, this, &MainWindow::retryRequested);
+    connect(m_welcome, &WelcomePage::retryRequested, this, &MainWindow::retryRequested);
     connect(m_offline, &OfflineNotice::retryRequested, this, &MainWindow::retryRequested);
     for (const BannerStack *stack : {m_banners, m_toasts})
         connect(stack, &BannerStack::focusLost, this, [this] { m_centre->currentWidget()->setFocus(); });
@@ -269,6 +270,7 @@ void MainWindow::connectTo(const Connection &connection)
     m_confirmLeave([this, connection] {
         const Connection saved = recordUse(m_settings, connection, QDateTime::currentDateTimeUtc());
         m_welcome->setSaved(savedConnections(m_settings));
+        m_welcome->setAttempt(saved.addresses);
         setConnectionState({.phase = ShownConnection::Phase::Connecting,
                             .title = saved.title(),
                             .node = saved.addresses.value(0),
@@ -294,23 +296,24 @@ void MainWindow::setConnectionState(const ShownConnection &state)
     m_sidebar->setConnectionState(state);
     m_offline->setState(state);
     m_menus->setConnectionState(state);
-    retranslate();
     showCentre();
+    retranslate();
 }
 
 void MainWindow::showCentre()
 {
-    const bool isOffline = m_state.phase == ShownConnection::Phase::Offline;
     const bool hasData = m_state.phase == ShownConnection::Phase::Connected || m_state.knownAt.isValid();
+    const bool hasFailed
+        = m_state.phase == ShownConnection::Phase::Offline && !hasData && !m_state.needsToken && !m_state.needsHttps;
+    m_welcome->setFailure(hasFailed ? m_state.reason : QString());
     QWidget *wanted = m_pageStack;
-    if (m_state.phase == ShownConnection::Phase::None)
+    if (m_state.phase == ShownConnection::Phase::None || hasFailed)
         wanted = m_welcome;
     else if (!hasData)
         wanted = m_waiting;
     m_sidebar->setVisible(wanted != m_welcome);
     m_signIn->setVisible(m_state.needsToken);
     m_useHttps->setVisible(m_state.needsHttps);
-    m_retry->setVisible(isOffline && !m_state.needsToken && !m_state.needsHttps);
     if (m_centre->currentWidget() == wanted)
         return;
     m_centre->setCurrentWidget(wanted);
@@ -397,7 +400,7 @@ void MainWindow::retranslate()
     //: Name of the program, in the title of the window. Do not translate "Nesoi".
     QStringList parts{tr("Nesoi Console")};
     const Page *const current = page(currentPage());
-    if (current != nullptr && m_state.phase != ShownConnection::Phase::None)
+    if (current != nullptr && m_centre->currentWidget() != m_welcome)
         parts.prepend(current->title());
     if (!m_state.title.isEmpty())
         parts.prepend(m_state.title); // First, so that it is visible in the list of all windows.
@@ -405,7 +408,6 @@ void MainWindow::retranslate()
     for (const Page &one : std::as_const(m_pages))
         one.widget->setAccessibleName(one.title());
 
-    m_retry->setText(tr("&Retry now"));
     m_signIn->setText(tr("&Sign In…"));
     m_useHttps->setText(tr("&Use HTTPS"));
     if (m_state.needsToken)
@@ -413,8 +415,7 @@ void MainWindow::retranslate()
         m_waiting->setTexts(tr("%1 needs a token").arg(m_state.title), m_state.reason);
     else if (m_state.phase == ShownConnection::Phase::Offline)
         //: %1 is a connection's name or an address.
-        m_waiting->setTexts(tr("%1 can't be reached").arg(m_state.title),
-                            m_state.reason.isEmpty() ? tr("The console keeps trying to connect.") : m_state.reason);
+        m_waiting->setTexts(tr("%1 can't be reached").arg(m_state.title), m_state.reason);
     else
         //: %1 is a connection's name or an address.
         m_waiting->setTexts(tr("Connecting to %1…").arg(m_state.title), m_state.reason);

@@ -130,7 +130,6 @@ private:
     EmptyState *m_waiting;
     QPushButton *m_signIn;
     QPushButton *m_useHttps;
-    QPushButton *m_retry;
     QStackedWidget *m_pageStack;
     OfflineNotice *m_offline;
     CommandPalette *m_palette;
