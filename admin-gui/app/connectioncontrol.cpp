@@ -4,12 +4,14 @@
 #include "app/connectioncontrol.h"
 
 #include "app/contextimport.h"
+#include "editing/resource/drafts.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/window/mainwindow.h"
 
 #include <QFileDialog>
 
+#include <map>
 #include <utility>
 
 namespace nesoi
@@ -41,13 +43,16 @@ ShownConnection::Phase shownPhase(ConnectionState::Phase phase)
 
 } // namespace
 
-ConnectionControl::ConnectionControl(MainWindow &window, ClusterClient &client, QSettings &settings, QObject *parent)
+ConnectionControl::ConnectionControl(MainWindow &window, ClusterClient &client, Drafts &drafts, QSettings &settings,
+                                     QObject *parent)
     : QObject(parent)
     , m_window(window)
     , m_client(client)
+    , m_drafts(drafts)
     , m_settings(settings)
     , m_connector(client, settings, window)
 {
+    m_connector.offerContextImport([this] { chooseContext(); });
     connect(&window, &MainWindow::connectRequested, this, [this](const Connection &connection) {
         m_window.banners().clear(); // Their actions, such as to retry, were meant for the previous cluster.
         m_connector.connectTo(connection);
@@ -115,13 +120,51 @@ void ConnectionControl::importContext(const QString &file)
         //: %1 is the name of a file.
         return m_window.banners().post(Banner::failed(tr("%1 could not be imported").arg(file), read.error()));
     read->confirm(m_settings, m_window, [this](const ContextImport &context, bool isRemembered) {
-        m_window.confirmLeave([this, context, isRemembered] {
-            m_connector.disconnectFromCluster(); // Otherwise it would keep the token that is in use.
-            m_window.clearHistory();
-            m_window.connectTo(context.save(m_settings, isRemembered));
-            Q_EMIT m_window.connectionsSaved();
-        });
+        if (m_drafts.isEmpty())
+            useContext(context, isRemembered);
+        else
+            checkContext(context, isRemembered);
     });
+}
+
+/// Uses the context at once if it is for the cluster of the drafts. Otherwise, the user must agree to discard them.
+/// Only the ids of the nodes show this, because another cluster can have the same addresses, name and CA.
+void ConnectionControl::checkContext(const ContextImport &context, bool isRemembered)
+{
+    auto *trial = new ClusterClient(this);
+    const auto decide = [this, trial, context, isRemembered] {
+        if (!trial->isOnline() && trial->state().phase != ConnectionState::Phase::Offline)
+            return;
+        const bool isSame = m_client.knownMembers().areIn(trial->status());
+        if (!trial->isOnline())
+            m_window.banners().post(
+                Banner::failed(tr("Cannot check whether the context file is for this cluster"), trial->state().reason));
+        trial->disconnectFromCluster();
+        trial->deleteLater();
+        if (isSame)
+            useContext(context, isRemembered);
+        else
+            m_window.confirmLeave([this, context, isRemembered] { useContext(context, isRemembered); });
+    };
+    // Queued, because the client must finish its step before it is disconnected.
+    connect(trial, &ClusterClient::stateChanged, trial, decide, Qt::QueuedConnection);
+    connect(&m_client, &ClusterClient::targetChanged, trial, &QObject::deleteLater); // The user has moved on.
+    context.tryWith(*trial, m_client.credentials().certificates);
+}
+
+/// Any drafts must belong to the cluster of the context.
+void ConnectionControl::useContext(const ContextImport &context, bool isRemembered)
+{
+    m_connector.disconnectFromCluster(); // Otherwise it would keep the token that is in use.
+    m_window.clearHistory();
+    std::map<ResourcePath, Draft> kept; // Connecting would discard them.
+    for (const ResourcePath &path : m_drafts.paths())
+        kept.emplace(path, *m_drafts.find(path));
+    m_drafts.clear();
+    m_window.connectTo(context.save(m_settings, isRemembered));
+    for (const auto &[path, draft] : kept)
+        m_drafts.put(path, draft);
+    Q_EMIT m_window.connectionsSaved();
 }
 
 void ConnectionControl::useHttps()
@@ -170,7 +213,9 @@ void ConnectionControl::updateWindow()
     now.otherTokens = QString::fromLatin1(m_client.ownToken().value_or(Token()).otherTokens.join(", "));
     now.isSignedIn = !m_client.credentials().token.isEmpty();
     now.isOpen = m_client.status().isOpen && !state.needsToken;
-    if (state.needsToken) // The text of the node is meant for programs.
+    if (state.hasTokenExpired)
+        now.reason = tr("Your token has expired.");
+    else if (state.needsToken) // The text of the node is meant for programs.
         now.reason
             = now.isSignedIn ? tr("The cluster doesn’t accept your token any more.") : tr("Sign in to see its data.");
     else if (state.needsHttps)

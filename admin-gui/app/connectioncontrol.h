@@ -12,6 +12,8 @@
 namespace nesoi
 {
 
+class ContextImport;
+class Drafts;
 class MainWindow;
 
 /// Passes connection requests from the window to the client, and the client's state back.
@@ -21,7 +23,8 @@ class ConnectionControl : public QObject
 
 public:
     /// The arguments must outlive it.
-    ConnectionControl(MainWindow &window, ClusterClient &client, QSettings &settings, QObject *parent = nullptr);
+    ConnectionControl(MainWindow &window, ClusterClient &client, Drafts &drafts, QSettings &settings,
+                      QObject *parent = nullptr);
 
     /// Returns what the window shows about the connection. requested: the connection that the user chose. cluster: its
     /// name, or empty if not yet known.
@@ -33,6 +36,8 @@ private:
     void signOut(const Connection &connection);
     void chooseContext();
     void importContext(const QString &file);
+    void checkContext(const ContextImport &context, bool isRemembered);
+    void useContext(const ContextImport &context, bool isRemembered);
     void useHttps();
     void updateWindow();
     void showFailOverBanner(const ConnectionState &state);
@@ -40,6 +45,7 @@ private:
 
     MainWindow &m_window;
     ClusterClient &m_client;
+    Drafts &m_drafts;
     QSettings &m_settings;
     Connector m_connector;
     ConnectionState m_before{};

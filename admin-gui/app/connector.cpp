@@ -191,6 +191,8 @@ void Connector::askForToken()
     const Connection shown = connection();
     auto *dialog = new SignInDialog(m_client, shown.title(), m_credentials.fileName(),
                                     m_credentials.lastProvider(m_connection), &m_window);
+    if (m_chooseContext)
+        dialog->offerContextImport(m_chooseContext);
     ConnectionBand::addTo(*dialog, {.title = shown.title(), .colour = shown.colour, .isReadOnly = shown.isReadOnly});
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         const Credentials &credentials = dialog->credentials();

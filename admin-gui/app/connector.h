@@ -10,6 +10,7 @@
 #include <QObject>
 #include <QPointer>
 
+#include <functional>
 #include <optional>
 
 class QDialog;
@@ -31,6 +32,8 @@ public:
     /// window: parent of the questions. The arguments must outlive this object.
     Connector(ClusterClient &client, QSettings &settings, QWidget &window, QObject *parent = nullptr);
 
+    /// Lets the user choose a context file instead of entering a token.
+    void offerContextImport(const std::function<void()> &chooseFile) { m_chooseContext = chooseFile; }
     void connectTo(const Connection &connection);
     void disconnectFromCluster();
     /// Uses the new name, colour and rights of the current connection after the user has edited the saved ones. Deletes
@@ -61,6 +64,7 @@ private:
     QSettings &m_settings;
     CredentialStore &m_credentials;
     QWidget &m_window;
+    std::function<void()> m_chooseContext{}; ///< May be empty.
     Connection m_connection{};
     std::optional<Connection> m_recognised{}; ///< Another saved connection to the same cluster
     KnownMembers m_checkedMembers{}; ///< Those that recogniseCluster() has seen last

@@ -37,7 +37,7 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
     : m_draftStore(m_drafts, QFileInfo(settings.fileName()).dir().filePath(QStringLiteral("drafts")))
     , m_commands(makeResourceCommands(m_catalog, m_client, [this](const Place &place) { m_window.open(place); }))
     , m_window(settings, appearance, languageSwitch)
-    , m_control(m_window, m_client, settings)
+    , m_control(m_window, m_client, m_drafts, settings)
     , m_comparisons(m_window, m_client, m_catalog, settings)
 {
     for (const auto &source : m_commands)

@@ -3,6 +3,7 @@
 
 #include "app/contextimport.h"
 
+#include "app/connector.h"
 #include "app/credentialstore.h"
 #include "app/signindialog.h"
 #include "config/signin/contextfile.h"
@@ -122,6 +123,12 @@ void ContextImport::confirm(QSettings &settings, QWidget &window, const Confirme
     dialog->resize(520, dialog->heightForWidth(520));
     name->setFocus();
     dialog->open();
+}
+
+void ContextImport::tryWith(ClusterClient &client, const QSet<QByteArray> &acceptedCertificates) const
+{
+    client.connectTo(nodeAddresses(m_connection.addresses),
+                     {.token = m_token, .certificates = acceptedCertificates, .ca = m_connection.ca});
 }
 
 Connection ContextImport::save(QSettings &settings, bool isRemembered) const

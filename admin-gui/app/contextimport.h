@@ -6,6 +6,7 @@
 #include "shell/connection/connection.h"
 
 #include <QCoreApplication>
+#include <QSet>
 
 #include <functional>
 
@@ -14,6 +15,8 @@ class QWidget;
 
 namespace nesoi
 {
+
+class ClusterClient;
 
 /// Turns a ContextFile into a saved connection with its credentials.
 class ContextImport
@@ -30,6 +33,8 @@ public:
     void confirm(QSettings &settings, QWidget &window, const Confirmed &confirmed) const;
     /// Returns the saved connection. One that has these addresses already keeps its colour and read-only mode.
     [[nodiscard]] Connection save(QSettings &settings, bool isRemembered) const;
+    /// Connects a client with this context, and saves nothing.
+    void tryWith(ClusterClient &client, const QSet<QByteArray> &acceptedCertificates) const;
 
 private:
     Connection m_connection;

@@ -39,8 +39,11 @@ SignInDialog::SignInDialog(const ClusterClient &client, const QString &title, co
     //: %1 is a connection's name or an address.
     setHeading(tr("Sign In to %1").arg(title));
     const bool isRefused = client.state().needsToken && !client.credentials().token.isEmpty();
-    const QString request = isRefused ? tr("The cluster doesn’t accept your token any more. Enter another one.")
-                                      : tr("Enter a token. The cluster’s administrator can create one for you.");
+    QString request = tr("Enter a token. The cluster’s administrator can create one for you.");
+    if (isRefused)
+        request = client.state().hasTokenExpired
+            ? tr("Your token has expired. Enter another one.")
+            : tr("The cluster doesn’t accept your token any more. Enter another one.");
     //: The command stays as it is.
     const QString origin
         = tr("On a node, this command prints the administrator’s token:\nnesoid --cluster-key-file FILE --admin-token");
@@ -85,6 +88,19 @@ SignInDialog::SignInDialog(const ClusterClient &client, const QString &title, co
 bool SignInDialog::isRemembered() const
 {
     return m_remember->isChecked();
+}
+
+void SignInDialog::offerContextImport(const std::function<void()> &chooseFile)
+{
+    auto *button = named("useContext", new QPushButton(tr("&Import a Context File…"), this));
+    button->setAutoDefault(false);
+    button->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    addBesideButtons(button);
+    setTabOrder(m_remember, button);
+    connect(button, &QPushButton::clicked, this, [this, chooseFile] {
+        reject();
+        chooseFile();
+    });
 }
 
 bool SignInDialog::usesProvider() const

@@ -6,6 +6,8 @@
 #include "client/transport/clusterclient.h"
 #include "shell/look/dialog.h"
 
+#include <functional>
+
 class QCheckBox;
 class QLineEdit;
 class QTabWidget;
@@ -29,6 +31,8 @@ public:
 
     [[nodiscard]] const Credentials &credentials() const { return m_trial.credentials(); }
     [[nodiscard]] bool isRemembered() const;
+    /// Adds a button that rejects the dialog, and calls this function.
+    void offerContextImport(const std::function<void()> &chooseFile);
 
 private:
     [[nodiscard]] bool usesProvider() const;

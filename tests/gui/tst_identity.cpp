@@ -23,6 +23,8 @@
 #include <QComboBox>
 #include <QDir>
 #include <QFileDialog>
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
@@ -94,10 +96,10 @@ struct Fixture : ConsoleFixture {
         QFile file(QFileInfo(settings().fileName()).dir().filePath(u"tokens.ini"_s));
         return file.open(QFile::ReadOnly) ? file.readAll() : QByteArray();
     }
-    /// within: has the button.
     [[nodiscard]] bool chooseContext(const QString &file)
     {
-        if (!click(window(), u"importContext"_s)) // Only the welcome page has this button.
+        // Only the dialog for signing in and the welcome page have these buttons.
+        if (!click(window(), u"useContext"_s) && !click(window(), u"importContext"_s))
             choose("importContextFile");
         auto *dialog = openDialog<QFileDialog>(window());
         if (!dialog)
@@ -105,6 +107,44 @@ struct Fixture : ConsoleFixture {
         dialog->findChild<QLineEdit *>(u"fileNameEdit"_s)->setText(file);
         static_cast<QDialog *>(dialog)->accept();
         return true;
+    }
+    [[nodiscard]] bool importContext(const QString &address, const QByteArray &token)
+    {
+        const QJsonObject context{{u"nesoi_context"_s, 1},
+                                  {u"nodes"_s, QJsonArray{QString(u"http://"_s + address)}},
+                                  {u"token"_s, QString::fromLatin1(token)}};
+        QTemporaryFile file;
+        if (!file.open())
+            return false;
+        file.write(QJsonDocument(context).toJson());
+        file.close();
+        const auto *dialog = chooseContext(file.fileName()) ? openDialog<Dialog>(window()) : nullptr;
+        return dialog && click(*dialog, u"import"_s);
+    }
+    /// Opens the application "shop", and returns whether its text contains this part.
+    [[nodiscard]] bool opensShopWith(const QByteArray &part)
+    {
+        window().open({pageId::applications, u"/app/shop"_s});
+        return waitFor([&] { return editor().path() && editor().json().text().contains(part); });
+    }
+    /// Creates the application "shop" with the value 1234, and changes it to 5678 in the editor.
+    [[nodiscard]] bool editShop()
+    {
+        if (RestClient(keyed.port()).put("/app/shop", applicationBody("shop", "[1234]"), adminField(key)).status != 201
+            || !opensShopWith("1234"))
+            return false;
+        editor().json().replaceText(TextRange{editor().json().text().indexOf("1234"), 4}, "5678");
+        return true;
+    }
+    ResourceEditor &editor() { return *window().findChild<ApplicationsPage *>()->findChild<ResourceEditor *>(); }
+    /// Creates the token "ann", or changes its expiry. Returns its secret if it is new.
+    QByteArray putExpiringToken(int seconds)
+    {
+        const QByteArray body = expiringTokenBody("ann", std::chrono::seconds(seconds));
+        return jsonOf(RestClient(keyed.port()).put("/tokens/ann", body, adminField(key)))
+            .value(u"token")
+            .toString()
+            .toLatin1();
     }
     [[nodiscard]] bool open(const Connection &connection)
     {
@@ -132,7 +172,10 @@ private Q_SLOTS:
     void newRulesOfTheTokenApplyAtOnce();
     void aNewTokenForAnUnknownApplicationGetsAHint();
     void importsAContext();
+    void aNewContextKeepsTheDraftsOfAnExpiredToken();
+    void aContextOfAnotherClusterGetsNoDrafts();
     void checksAContext();
+    void saysThatTheTokenHasExpired();
     void offersToUseHttps();
     void savedMembersReplaceADeadNode();
     void anotherClusterAtTheAddressOfAFormerMemberIsIgnored();
@@ -353,6 +396,55 @@ void IdentityTest::importsAContext()
     QCOMPARE(savedConnections(fixture.settings()).size(), 1);
 }
 
+void IdentityTest::aNewContextKeepsTheDraftsOfAnExpiredToken()
+{
+    Fixture fixture;
+    MainWindow &window = fixture.window();
+    window.resize(1280, 720);
+    QVERIFY(fixture.key.create() && fixture.keyed.start(fixture.key.options()));
+    QVERIFY(fixture.importContext(addressOf(fixture.keyed), fixture.putExpiringToken(3600)));
+    QVERIFY(fixture.waitForToken(u"ann"_s) && fixture.editShop());
+    fixture.putExpiringToken(-1);
+    auto *dialog = openDialog<SignInDialog>(window);
+    QVERIFY(dialog);
+    takePicture(*dialog, u"expired-sign-in"_s);
+    fixture.picture(u"expired"_s);
+    QVERIFY(!showsText(window, u"Reconnecting"_s));
+
+    // The second file has another address of the same cluster.
+    const QString other = u"localhost:%1"_s.arg(fixture.keyed.port());
+    QVERIFY(fixture.importContext(addressOf(fixture.keyed), fixture.key.adminToken()));
+    QVERIFY(fixture.waitForToken(u"admin"_s));
+    fixture.picture(u"expired-renewed"_s);
+    QVERIFY(fixture.opensShopWith("5678"));
+    QVERIFY(fixture.importContext(other, createToken(fixture.keyed.port(), fixture.key, "bob", R"({"/": "write"})")));
+    QVERIFY(fixture.waitForToken(u"bob"_s) && fixture.opensShopWith("5678"));
+}
+
+void IdentityTest::aContextOfAnotherClusterGetsNoDrafts()
+{
+    Fixture fixture;
+    MainWindow &window = fixture.window();
+    QVERIFY(fixture.beginAsAdministrator() && fixture.editShop());
+    const quint16 port = fixture.keyed.port();
+    const QString address = addressOf(fixture.keyed);
+    fixture.keyed.kill();
+    const ReservedPort reserved(port);
+    QVERIFY(fixture.importContext(address, fixture.key.adminToken()));
+    auto *question = openDialog<QMessageBox>(window);
+    QVERIFY(question && fixture.isBannerShown(u"Cannot check"_s) && click(*question, u"Keep Editing"_s));
+    QVERIFY(fixture.editor().isEdited());
+
+    KeyFile otherKey;
+    NodeProcess other; // It has the same address and name.
+    QVERIFY(otherKey.create() && other.start(otherKey.options() << u"--port"_s << QString::number(port)));
+    QCOMPARE(RestClient(port).put("/app/shop", applicationBody("shop", "[9999]"), adminField(otherKey)).status, 201);
+    QVERIFY(openDialog<SignInDialog>(window) && fixture.importContext(address, otherKey.adminToken()));
+    question = openDialog<QMessageBox>(window);
+    QVERIFY(question && click(*question, u"Discard Changes"_s));
+    QVERIFY(fixture.waitForToken(u"admin"_s) && fixture.opensShopWith("9999") && !fixture.editor().isEdited());
+}
+
 void IdentityTest::checksAContext()
 {
     const auto read = [](const QByteArray &node, const QByteArray &fields = {}) {
@@ -377,6 +469,18 @@ void IdentityTest::checksAContext()
     QCOMPARE(saved.addresses, QStringList{u"https://localhost:443"_s});
     QVERIFY(!store.hasToken(saved));
     QCOMPARE(store.lastProvider(saved).tokenName, u"ops"_s);
+}
+
+void IdentityTest::saysThatTheTokenHasExpired()
+{
+    Fixture fixture;
+    QVERIFY(fixture.beginAsAdministrator());
+    fixture.choose("signIn");
+    QVERIFY(enterToken(fixture.window(), fixture.putExpiringToken(10)) && fixture.waitForToken(u"ann"_s));
+    const auto *dialog = openDialog<SignInDialog>(fixture.window());
+    QVERIFY(dialog && showsText(*dialog, u"Your token has expired"_s));
+    QVERIFY(fixture.isBannerShown(u"Your token has expired"_s));
+    QVERIFY(!button(fixture.window(), u"connectionChip"_s)->toolTip().contains(u"Offline"));
 }
 
 void IdentityTest::offersToUseHttps()

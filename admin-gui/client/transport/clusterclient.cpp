@@ -270,6 +270,7 @@ void ClusterClient::searchAmong(const QList<NodeAddress> &nodes)
     m_probes.clear();
     m_searchReason.clear();
     m_isTokenRefused = false;
+    m_isExpiryReported = false;
     m_isPlainHttpRefused = false;
     m_outdatedNode.reset();
     m_candidates.assign(nodes.begin(), nodes.end());
@@ -310,6 +311,7 @@ void ClusterClient::processProbeResponse(const NodeAddress &node, const ApiRespo
     if (reason.isEmpty() && !m_outdatedNode)
         m_outdatedNode.emplace(node, *std::move(status));
     m_isTokenRefused |= response.status == 401;
+    m_isExpiryReported |= response.problem && response.problem->subtype == "token-expired";
     m_isPlainHttpRefused |= response.hasProblem("https-required");
     if (m_searchReason.isEmpty())
         m_searchReason = reason;
@@ -345,8 +347,16 @@ void ClusterClient::searchFailed()
     const QString reason = m_searchReason.isEmpty() ? tr("No address of a node is known.") : m_searchReason;
     m_nextSearch.start(m_backoff);
     m_backoff = std::min(m_backoff * 2, maxBackoff);
-    setState({ConnectionState::Phase::Offline, m_state.node, m_state.since, reason, false, m_isTokenRefused,
-              m_isPlainHttpRefused});
+    // Nodes do not report the expiry of a JWT, and those up to release 0.4.0 report none at all.
+    const bool hasExpired
+        = m_isExpiryReported || (m_ownToken && m_ownToken->expires / 1000 <= QDateTime::currentMSecsSinceEpoch());
+    setState({.phase = ConnectionState::Phase::Offline,
+              .node = m_state.node,
+              .since = m_state.since,
+              .reason = reason,
+              .needsToken = m_isTokenRefused,
+              .needsHttps = m_isPlainHttpRefused,
+              .hasTokenExpired = m_isTokenRefused && hasExpired});
     if (m_isTokenRefused)
         Q_EMIT tokenRefused();
 }

@@ -45,6 +45,7 @@ struct ConnectionState {
     bool nodeResponds = false; ///< Connecting: the last node still responds, but another one is better.
     bool needsToken = false; ///< Offline: a node needs a token, or does not know this one.
     bool needsHttps = false; ///< Offline: a node refuses plain HTTP.
+    bool hasTokenExpired = false; ///< It is known that this is the reason for needsToken.
 
     bool operator==(const ConnectionState &) const = default;
 };
@@ -200,6 +201,7 @@ private:
     QDateTime m_lastContact;
     QString m_searchReason; ///< Why the first node of this search was refused.
     bool m_isTokenRefused = false; ///< By a node of this search
+    bool m_isExpiryReported = false; ///< By a node of this search
     bool m_isPlainHttpRefused = false; ///< By a node of this search
     std::optional<std::pair<NodeAddress, ClusterStatus>> m_outdatedNode; ///< The first one that this search has found
     std::optional<NodeAddress> m_chosenNode; ///< The user wants this node, although it may be cut off or stale.

@@ -67,7 +67,7 @@ QString ConnectionChip::phaseText() const
     case ShownConnection::Phase::Offline:
         break;
     }
-    return tr("Offline");
+    return m_state.needsToken ? tr("Sign-in needed") : tr("Offline");
 }
 
 QString ConnectionChip::secondLine() const

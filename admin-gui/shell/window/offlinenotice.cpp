@@ -48,8 +48,11 @@ void OfflineNotice::showBanner(const QDateTime &now)
     banner.reason = m_state.reason;
     //: Button: tries to connect now, without waiting for the next attempt.
     banner.actions = {{tr("Retry now"), [this] { Q_EMIT retryRequested(); }, false}};
-    if (m_state.needsToken)
+    if (m_state.needsToken) {
+        banner.text = m_state.reason;
+        banner.reason = tr("This is the last known state. Sign in to continue. Your unsent changes are kept.");
         banner.actions = {{tr("Sign In…"), [this] { Q_EMIT signInRequested(); }, false}};
+    }
     banner.key = u"offline"_s;
     banner.dismissible = false;
     m_banners.post(banner);
