@@ -306,6 +306,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     QByteArray overdueHost;
     std::map<std::optional<LateState>, qint64> late;
     qint64 newest = 0;
+    qint64 suspected = 0;
     qint64 overdue = 0;
     qint64 overdueSince = m_now;
     std::optional<qint64> heldWith; // The version that instances run from which a restart budget holds this one back.
@@ -319,6 +320,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             counts.candidate += std::ssize(hosts);
         } else if (status == VersionStatus::Refused) {
             counts.refused += std::ssize(hosts);
+            suspected += versions.turnFor(application) == TurnState::Suspected ? std::ssize(hosts) : 0;
             refusingHost = *hosts.begin();
             if (counts.workingVersion == 0 && versions.used < counts.version) // The oldest one works for all of them.
                 counts.workingVersion = versions.used;
@@ -370,6 +372,8 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             details[u"held_back"] = late[LateState::HeldBack];
         if (heldWith)
             details[u"restart_budget"] = true;
+        else if (suspected == counts.refused && !late.contains(LateState::HeldBack))
+            details[u"suspected"] = true;
         add(StatusType::VersionRefused, counts.refused, details, counts.version);
     }
     QJsonObject outdated{{u"host"_s, QString::fromLatin1(overdueHost)}};

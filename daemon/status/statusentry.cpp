@@ -289,6 +289,9 @@ StatusWording wordingOf(const StatusEntry &entry)
     if (entry.type == StatusType::VersionRefused && entry.details[u"cause"] == "write"_L1)
         traits.nextStep = "See nesoi instances {path}. Check the disks and the permissions on these hosts. The "
                           "instances keep trying to write the file.";
+    if (entry.type == StatusType::VersionRefused && entry.details.contains(u"suspected"))
+        traits.nextStep = "The version had been healthy, so it gets a second trial automatically. Follow it with nesoi "
+                          "instances {path}.";
     return traits;
 }
 

@@ -181,6 +181,14 @@ class Blame(InstanceTest):
         self.restart()
         self.assertEqual(self.blamed("version-refused"), (None, good))
 
+    def test_no_undo_is_advised_while_all_refusals_await_a_second_trial(self):
+        good, new = self.change(1), self.change(2)
+        for host, state in ("m1", "suspected"), ("m2", "blamed"):
+            self.serve(f"mail/{host}", using={"/app/mail": good}, refused={"/app/mail": {"version": new}},
+                       nesoi_turn={"/app/mail": {"version": new, "state": state}})
+            advice = self.entries()["version-refused"]["next_step"]
+            self.assertEqual(("second trial" in advice, "nesoi undo" in advice), (host == "m1", host == "m2"))
+
     def test_the_first_change_of_an_outage_is_blamed_until_a_later_one_works(self):
         good, bad = self.change(1), self.change(2)
         self.report("mail/m1", "crashed", using={"/app/mail": bad})
