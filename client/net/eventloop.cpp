@@ -334,6 +334,7 @@ void HttpTransfer::readHead()
     m_response.asksForTurns = std::string(field("Nesoi-Take-Turns")) == "true";
     m_response.hasRestartBudget = std::string(field("Nesoi-Restart-Budget")) == "true";
     m_response.isOutOfService = std::string(field("Nesoi-Out-Of-Service")) == "true";
+    m_response.hasFloor = std::string(field("Nesoi-Floor")) == "true";
     m_response.recoveredAt = field("Nesoi-Recovered-At");
     m_response.secretVersion = field("Nesoi-Secret-Version");
     m_response.isCutOff = std::string(field("Nesoi-Cut-Off")) == "true";

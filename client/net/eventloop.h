@@ -156,6 +156,7 @@ struct HttpResponse {
     bool asksForTurns = false; ///< The header Nesoi-Take-Turns
     bool hasRestartBudget = false; ///< The header Nesoi-Restart-Budget
     bool isOutOfService = false; ///< The header Nesoi-Out-Of-Service
+    bool hasFloor = false; ///< The header Nesoi-Floor
     std::string recoveredAt; ///< The header Nesoi-Recovered-At
     std::string secretVersion; ///< The header Nesoi-Secret-Version
     std::string hint; ///< A sentence that the client adds to a refusal

@@ -501,4 +501,11 @@ bool Controller::isTrying() const
     return std::ranges::any_of(m_ledgers, &Ledger::isTrying);
 }
 
+bool Controller::isTryingCandidate() const
+{
+    return std::ranges::any_of(m_ledgers, [](const Ledger &ledger) {
+        return ledger.isTrying() && ledger.m_written->kind == Ledger::Kind::Candidate;
+    });
+}
+
 } // namespace nesoi

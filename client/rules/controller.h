@@ -137,6 +137,8 @@ public:
     /// Returns whether a reload command is due or running. The files must not change meanwhile.
     [[nodiscard]] bool isReloading() const { return hasCommand() && m_delivery == Delivery::Announced; }
     [[nodiscard]] bool isTrying() const;
+    /// Like isTrying(), but only for the candidate of a rollout.
+    [[nodiscard]] bool isTryingCandidate() const;
     /// Returns whether the version that the program has got last has failed.
     [[nodiscard]] bool isFallingBack() const;
     [[nodiscard]] std::optional<DoubtState> doubtState() const;

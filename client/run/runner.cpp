@@ -170,6 +170,15 @@ void Runner::registerHost(std::vector<std::string> variables, bool isJustStarted
     m_registration->start(std::move(variables));
 }
 
+std::optional<Clock::duration> Runner::letHostExpire()
+{
+    // A rollout waits for a deleted host, but blames an expired one on its candidate.
+    if (!m_registration || m_controller.isTryingCandidate())
+        return std::nullopt;
+    const std::optional<Clock::duration> remaining = m_registration->letExpire();
+    return remaining ? std::optional(*remaining + toDuration(m_options.drain)) : std::nullopt;
+}
+
 void Runner::deleteHost(std::function<void()> done)
 {
     if (!m_registration) {

@@ -49,6 +49,9 @@ protected:
     /// isJustStarted: false if the program may have been running for a while.
     void registerHost(std::vector<std::string> variables, bool isJustStarted);
     void deleteHost(std::function<void()> done);
+    /// Call it before a restart, because a floor cannot hold a deleted host. Returns the time until the host has
+    /// expired and is drained, or nothing if the caller must delete it.
+    [[nodiscard]] std::optional<Clock::duration> letHostExpire();
     /// The program was told to exit. mayHaveFailed: see Controller::judgeStop().
     void noteStop(bool mayHaveFailed = true);
 

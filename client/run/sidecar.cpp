@@ -70,6 +70,10 @@ void Sidecar::handleSignal(int signal)
         m_controller.stop(Clock::now());
     if (signal == SIGQUIT)
         reportStop();
+    if (signal == SIGQUIT && m_registration && m_registration->isLeftToExpire()) { // It must still be deleted.
+        m_drain.stop();
+        m_host = Host::Failing;
+    }
     if (signal == SIGQUIT)
         m_isLeaving = true;
     else if (m_isTerminating)
@@ -156,6 +160,8 @@ void Sidecar::drainHost()
     if (!m_isLeaving)
         reportRestart();
     m_earlyCheck.stop();
+    if (const std::optional<Clock::duration> delay = m_isLeaving ? std::nullopt : letHostExpire())
+        return m_drain.start(*delay);
     if (m_registration && mayHaveClients)
         log("The host " + m_options.host->path() + " leaves discovery, because the service is about to "
             + (m_isLeaving ? "stop." : "restart."));

@@ -26,7 +26,7 @@ private:
         Failing,
         Passing,
         Draining,
-        Deleted,
+        Deleted, ///< Or it has expired, see letHostExpire().
     };
     enum class Stop {
         None,

@@ -126,6 +126,8 @@ void Supervisor::terminate()
         stopProgram();
     else if (isRepeated) // Waits no longer for clients.
         m_drain.start(0s);
+    else if (m_keepsHost)
+        removeHost([] {});
 }
 
 void Supervisor::processEndOfProgram(int code)
@@ -214,9 +216,12 @@ void Supervisor::restartProgram()
 {
     log("The configuration has changed. The program is restarted.");
     reportRestart();
+    const std::optional<Clock::duration> expiryAndDrain = letHostExpire();
+    m_keepsHost = expiryAndDrain.has_value();
+    const Clock::duration delay = expiryAndDrain.value_or(toDuration(m_options.drain));
     m_controller.restart(Clock::now());
-    m_tree.killAfter(toDuration(m_options.drain) + ProcessTree::maxStopTime);
-    stopProgram();
+    m_tree.killAfter(delay + ProcessTree::maxStopTime);
+    removeHost([this, delay] { m_drain.start(delay); });
 }
 
 void Supervisor::signalRole()
@@ -232,6 +237,7 @@ void Supervisor::signalRole()
 
 void Supervisor::start()
 {
+    m_keepsHost = false;
     m_applications.restoreEditedFiles();
     if (m_applications.isOutOfSpace())
         log("The program starts with its last good files. Free some space, and it gets the new ones.");
@@ -276,7 +282,10 @@ void Supervisor::removeHost(std::function<void()> done)
     if (m_election)
         m_election->stop();
     m_reloader.cancel();
-    deleteHost(std::move(done));
+    if (m_keepsHost && m_controller.program() == Program::Restarting)
+        done();
+    else
+        deleteHost(std::move(done));
 }
 
 } // namespace nesoi

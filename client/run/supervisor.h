@@ -47,6 +47,7 @@ private:
     ChangeSignal m_changeSignal;
     ChangeSignal m_roleSignal;
     Timer m_drain;
+    bool m_keepsHost = false; ///< The present restart lets the host expire.
     bool m_isTerminating = false; ///< SIGTERM has come.
     Clock::time_point m_exitExpectedUntil; ///< A program can outlive a signal such as SIGQUIT, and crash later.
     int m_programExitCode = 0;

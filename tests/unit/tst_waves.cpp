@@ -255,6 +255,19 @@ private Q_SLOTS:
         QVERIFY(sites.part("a2").mayReturn);
     }
 
+    void aRollbackWaitsForAHostThatExpiresAfterItsRefusal()
+    {
+        Sites sites("a1 b1");
+        sites.begin();
+        sites.reach("b1");
+        sites.silent = "b1";
+        const QByteArray report = "{'refused': {'/app/shop': {'version': '" + sites.rollout().version() + "'}}}";
+        sites.write({.document = *parseDocument(pathOf("/srv/web/b1/report"), json(report), {})});
+        sites.live(15);
+        QCOMPARE(sites.turns().phase, RolloutTurns::Phase::Returning);
+        QVERIFY(sites.turns().lost.empty());
+    }
+
     void aRollbackEndsAgainAfterAFormerLeaderHasGivenTurns()
     {
         Sites sites("a1 a2 b1 b2");

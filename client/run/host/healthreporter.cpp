@@ -127,6 +127,8 @@ void HealthReporter::receive(const HttpResponse &response, Message message)
     const bool isInDoubt = response.status == 0 || isUnavailable(response);
     const bool isAccepted = response.status / 100 == 2;
     const bool isLasting = message == Message::Failure || message == Message::SharedName;
+    if (isAccepted && message != Message::Deletion)
+        m_hasFloor = response.hasFloor;
     if (isLasting && (isAccepted || isInDoubt)) {
         m_needsDeletion = true;
         m_etag = message == Message::SharedName ? response.etag : std::string();

@@ -32,6 +32,8 @@ public:
     void repeat() { schedule(Clock::now()); }
     /// The process is about to exit. Handles events until the last request has ended, for a second at most.
     void finish();
+    /// Returns whether the instance is unhealthy, and a node has said that its service has a floor.
+    [[nodiscard]] bool mayBeHeld() const { return m_hasFloor && nextMessage() == Message::Failure; }
 
 private:
     /// A heartbeat ends a State. The other two reports must be deleted.
@@ -50,6 +52,7 @@ private:
     JsonMembers m_report; ///< Empty while there is nothing to report
     bool m_isPending = false; ///< m_report has not been sent yet.
     bool m_needsDeletion = false;
+    bool m_hasFloor = false; ///< According to the last report that a node has accepted
     std::string m_etag; ///< Of a SharedName, whose deletion must not hit a report of the other instance
     std::optional<InstanceState> m_sentState;
     std::string m_sentDoubt;

@@ -199,7 +199,8 @@ void Registration::start(std::vector<std::string> variables)
 {
     m_check.setVariables(std::move(variables));
     m_startedAt = Clock::now();
-    m_etag.clear();
+    if (!m_isLeftToExpire) // Otherwise a later deletion needs it.
+        m_etag.clear();
     enter(InstanceState::Starting, "The health check has not passed yet.");
     check();
 }
@@ -263,6 +264,7 @@ void Registration::processCheck(const std::optional<HealthCheck::Fault> &failure
     const bool isHealthy = !failure;
     const bool isFirst = isHealthy && !m_mayBeRegistered;
     if (isHealthy) {
+        m_isLeftToExpire = false;
         m_state.checkPassed(Clock::now());
         sendHeartbeat();
     } else {
@@ -271,7 +273,7 @@ void Registration::processCheck(const std::optional<HealthCheck::Fault> &failure
             requestEntry();
     }
     updateReport();
-    const bool isStarting = !m_mayBeRegistered && Clock::now() - m_startedAt < 3 * m_interval;
+    const bool isStarting = (!m_mayBeRegistered || m_isLeftToExpire) && Clock::now() - m_startedAt < 3 * m_interval;
     if (!isHealthy && !isStarting)
         logProblem(failure->sentence);
     // While the program starts, checks come more often, so that it is available soon.
@@ -358,6 +360,7 @@ void Registration::processHeartbeat(const HttpResponse &response)
 {
     if (m_isHeartbeatDue)
         checkSoon();
+    m_expiresAt = Clock::now() + 1s * m_options.ttl;
     const bool isAccepted = response.status == 200 || response.status == 201 || response.status == 204;
     if (isAccepted && response.status != 204) {
         if (response.isOutOfService && !m_isOutOfService)
@@ -455,6 +458,7 @@ void Registration::remove(std::function<void()> done)
 {
     m_checkTimer.stop();
     m_check.cancel();
+    m_isLeftToExpire = false;
     if (!m_mayBeRegistered) {
         m_request.cancel();
         done();
@@ -467,6 +471,16 @@ void Registration::remove(std::function<void()> done)
     m_removalLimit.start(maxRemovalTime);
     if (!m_request.isInFlight()) // Otherwise after the heartbeat, which could register the host again.
         sendDeletion();
+}
+
+std::optional<Clock::duration> Registration::letExpire()
+{
+    if (!m_mayBeRegistered || m_request.isInFlight() || !m_health.mayBeHeld())
+        return std::nullopt;
+    m_checkTimer.stop();
+    m_check.cancel();
+    m_isLeftToExpire = true;
+    return std::max<Clock::duration>(m_expiresAt - Clock::now(), 0s);
 }
 
 void Registration::leaveHost(EventLoop &loop)

@@ -110,6 +110,11 @@ public:
     /// Stops the checks, deletes the host and calls the function: after five seconds at the latest, and at once if the
     /// host is not registered. The function of an earlier call is not called any more.
     void remove(std::function<void()> done);
+    /// Stops the checks until start(), and returns the time until the host has expired. Returns nothing, and does
+    /// nothing, unless the program is unhealthy and a floor may hold the host.
+    [[nodiscard]] std::optional<Clock::duration> letExpire();
+    /// Returns whether the host is still there after letExpire(), and no check has passed since.
+    [[nodiscard]] bool isLeftToExpire() const { return m_isLeftToExpire; }
     /// Lets the next remove() also delete a host with the same endpoints that an earlier process has left.
     void adoptHost() { m_mayBeRegistered = m_otherWrittenAt.empty(); }
     /// Makes a last check and sends its heartbeat, so that the host lasts for a whole `ttl`. Handles events meanwhile,
@@ -166,7 +171,9 @@ private:
     Timer m_removalLimit;
     Clock::time_point m_startedAt;
     Clock::time_point m_checkedAt;
+    Clock::time_point m_expiresAt; ///< The host has expired at this time, unless there is another heartbeat.
     bool m_mayBeRegistered = false; ///< A node may have the host.
+    bool m_isLeftToExpire = false;
     bool m_isHeartbeatDue = false; ///< A check has succeeded while a request was in flight.
     bool m_isOutOfService = false; ///< According to the last PUT
     std::string m_etag; ///< Condition for the next write; empty: it replaces every entry

@@ -117,7 +117,9 @@ std::vector<std::string> ReturnWatch::withLostSites(const std::vector<std::strin
     for (const Host &host : m_hosts) {
         Site &site = sites[host.site];
         site.wasReached = site.wasReached || host.wasReached;
-        site.hasExpired = site.hasExpired || (host.record && !host.isAlive);
+        // Under a floor, an unhealthy instance lets its host expire while it rolls back.
+        const bool returnsByItself = host.refusalOf(m_version) && host.isReportLatest();
+        site.hasExpired = site.hasExpired || (host.record && !host.isAlive && !returnsByItself);
         site.isAlive = site.isAlive || host.isAlive;
     }
     std::set<std::string> lost(known.begin(), known.end());

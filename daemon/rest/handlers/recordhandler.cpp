@@ -6,6 +6,7 @@
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
 #include "rest/writes/writeentrance.h"
+#include "store/floors.h"
 #include "store/version.h"
 
 #include <algorithm>
@@ -47,6 +48,8 @@ std::optional<Response> putRecord(const ApiCall &call)
     const ResourcePath &path = *call.resource;
     if (path.kind() == ResourceKind::Host && call.node.store.maintenanceOf(path))
         call.handling.fields.emplace_back("Nesoi-Out-Of-Service", "true");
+    if (path.kind() == ResourceKind::Health && floorOf(call.node.store, path.collection().collection()) > 0)
+        call.handling.fields.emplace_back("Nesoi-Floor", "true");
     const QByteArrayView body = call.request.body;
     DocumentLimits limits = documentLimits(call.node);
     limits.acceptsMismatch = call.target.value("restore") == "true";

@@ -4,6 +4,8 @@
 """A floor goes by the cause, with real instances, TLS, tokens and the production preset. See
 docs/reference/discovery.md#floors."""
 
+import signal
+
 from support.fleets import SecureFleetTest
 from support.patience import eventually
 from support.recoveries import back_up, lose_disks, recover
@@ -24,11 +26,11 @@ class FloorCauses(SecureFleetTest):
         self.administer("policy", "set", "prod", "--preset", "production", "--covers", "/app/prod-*",
                         "--restart-budget", "25%")
 
-    def launch(self, name, *options, service="prod-shop", token="instance"):
+    def launch(self, name, *options, service="prod-shop", token="instance", ttl=3):
         """Returns the instance once it is registered. Equal names have equal addresses."""
         file = self.folder / f"{service}-{name}"
         instance = self.start_nesoi(
-            "run", "--app", f"prod-shop={file}.yaml", "--on-change", "restart", "--fallback", "5m", "--ttl", 3,
+            "run", "--app", f"prod-shop={file}.yaml", "--on-change", "restart", "--fallback", "5m", "--ttl", ttl,
             "--srv", f"{service}/{name}", "--endpoint", f"http=http://192.0.2.{ord(name)}/",
             "--check-command", f"test ! -e {file}.sick", "--token-file", self.folder / f"{token}.token", *options,
             "--", "sh", "-c", f"until [ -e {file}.done ]; do sleep 0.5; done")
@@ -84,6 +86,30 @@ class FloorCauses(SecureFleetTest):
         self.await_listed("aBCDE")
         (self.folder / "prod-shop-e.sick").unlink()
         self.await_listed("ae")
+
+    def test_an_unhealthy_instance_stays_listed_after_a_fallback_but_not_after_a_stop(self):
+        instance = self.launch("a", ttl=6)
+        self.run_nesoi("set", "/app/prod-shop", "mode=new", "--emergency", "--reason", "a test")
+        eventually("it serves the change", lambda: instance.output().count("is registered") == 2)
+        (self.folder / "prod-shop-a.sick").touch()
+        eventually("it returns from the old version", lambda: instance.output().count("is restarted") == 3, 60)
+        self.await_listed("A")
+        instance.stop()
+        self.await_listed("")
+
+    def test_an_unhealthy_service_stays_listed_after_a_restart_command_but_not_after_a_drain(self):
+        file, healthy, restarted = (self.folder / name for name in ("a.yaml", "healthy", "restarted"))
+        healthy.touch()
+        instance = self.start_nesoi("run", "--app", f"prod-shop={file}", "--restart", f"cp {file} {restarted}",
+                                    "--srv", "prod-shop/a", "--ttl", 3, "--check-command", f"test -e {healthy}")
+        self.await_listed("a")
+        healthy.unlink()
+        self.await_listed("A")
+        self.run_nesoi("set", "/app/prod-shop", "mode=new", "--emergency", "--reason", "a test")
+        eventually("the service is restarted", lambda: "new" in restarted.read_text())
+        self.await_listed("A")
+        instance.process.send_signal(signal.SIGQUIT)
+        self.await_listed("")
 
     def test_a_lost_master_is_named(self):
         self.launch("a", "--attribute", "master=true", token="other")

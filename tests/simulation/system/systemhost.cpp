@@ -4,7 +4,9 @@
 #include "systemhost.h"
 
 #include "resource/canonicaljson.h"
+#include "store/floors.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi::simulation
@@ -71,12 +73,14 @@ void SystemHost::checked(bool isHealthy)
     else
         m_rule.checkFailed("Simulated", m_world.steadyNow());
     m_mayBeRegistered |= isHealthy;
+    m_isLeftToExpire &= !isHealthy;
     RegistryNode *node = m_registry.nodeFor(m_machine);
     if (!isHealthy || !node)
         return m_machine.heardSince.reset();
     if (!m_document)
         m_document = hostDocument();
     node->write({.document = *m_document});
+    m_expiresAt = m_world.now() + m_world.script.ttl;
     m_machine.heardSince = m_machine.heardSince.value_or(m_world.now());
 }
 
@@ -84,8 +88,17 @@ void SystemHost::remove()
 {
     if (RegistryNode *node = m_registry.nodeFor(m_machine); node && m_mayBeRegistered)
         node->remove(m_machine.host);
-    m_mayBeRegistered = false;
+    m_mayBeRegistered = m_isLeftToExpire = false;
     m_machine.heardSince.reset();
+}
+
+std::optional<VirtualTime> SystemHost::letExpire()
+{
+    const std::optional<ReportRule::Report> report = m_rule.report();
+    if (!m_mayBeRegistered || !m_hasFloor || !report || report->state != InstanceState::Unhealthy)
+        return std::nullopt;
+    m_isLeftToExpire = true;
+    return std::max<VirtualTime>(m_expiresAt - m_world.now(), 0);
 }
 
 /// Returns what the host and its health report have in common.
@@ -158,6 +171,7 @@ void SystemHost::sendHealth(RegistryNode &node, const ReportRule::Report &report
     if (health.isInterrupted)
         object.set(host_attribute::interrupted, jsonBoolean(true));
     node.put(m_machine.host.part(ResourceKind::Health), toByteArray(printCompact(object)));
+    m_hasFloor = floorOf(node.store(), m_machine.host.collection()) > 0;
     m_sent = health;
     m_sentAt = m_world.now();
 }

@@ -42,11 +42,13 @@ public:
     /// Sends a heartbeat after a success.
     void checked(bool isHealthy);
     void remove();
+    /// See Registration::letExpire().
+    [[nodiscard]] std::optional<VirtualTime> letExpire();
     /// Sends the reports that are due.
     void sendReports();
 
     [[nodiscard]] const Notes &notes() const { return m_notes; }
-    [[nodiscard]] bool mayBeRegistered() const { return m_mayBeRegistered; }
+    [[nodiscard]] bool awaitsFirstSuccess() const { return !m_mayBeRegistered || m_isLeftToExpire; }
 
 private:
     struct Health {
@@ -70,7 +72,10 @@ private:
     Notes m_notes;
     std::optional<Document> m_document; ///< Of the host, until the notes change
     bool m_mayBeRegistered = false;
+    bool m_isLeftToExpire = false;
+    bool m_hasFloor = false;
     bool m_hasNewRefusal = false;
+    VirtualTime m_expiresAt = 0;
     std::optional<Health> m_sent;
     VirtualTime m_sentAt = longAgo;
 };

@@ -134,6 +134,7 @@ Machine::Configs SystemInstance::writtenConfigs() const
 
 void SystemInstance::startProgram()
 {
+    m_keepsHost = false;
     m_machine.configs = writtenConfigs();
     m_machine.readyAt = m_world.now() + m_world.script.startTime * m_random.between(80, 120) / 100;
     m_world.log(m_machine, [this] {
@@ -152,10 +153,13 @@ void SystemInstance::restartProgram()
     m_world.log(m_machine, [] { return "drains"; });
     m_checker.interrupts(m_machine, writtenConfigs());
     m_host->enter(InstanceState::Restarting);
+    const std::optional<VirtualTime> expiry = m_controller->isTryingCandidate() ? std::nullopt : m_host->letExpire();
+    m_keepsHost = expiry.has_value();
     m_controller->restart(m_world.steadyNow());
-    m_host->remove();
+    if (!m_keepsHost)
+        m_host->remove();
     m_checksAt = farAhead;
-    m_drainedAt = m_world.now() + Script::drain;
+    m_drainedAt = m_world.now() + expiry.value_or(0) + Script::drain;
 }
 
 void SystemInstance::processExit()
@@ -168,7 +172,8 @@ void SystemInstance::processExit()
     const bool restarts = m_controller->program() == Controller::Program::Restarting;
     m_host->enter(restarts ? InstanceState::Restarting : InstanceState::Crashed);
     reconcile();
-    m_host->remove();
+    if (!m_keepsHost)
+        m_host->remove();
     m_host->sendReports();
     if (restarts) {
         m_controller->readyToRestart();
@@ -185,7 +190,7 @@ void SystemInstance::check()
         m_machine.healthyConfigs.insert(m_machine.configs.begin(), m_machine.configs.end());
     m_checker.checked(m_machine, isHealthy);
     m_host->checked(isHealthy);
-    const bool isStarting = !m_host->mayBeRegistered() && m_world.now() < m_programStartedAt + m_world.script.ttl;
+    const bool isStarting = m_host->awaitsFirstSuccess() && m_world.now() < m_programStartedAt + m_world.script.ttl;
     const VirtualTime limit = m_controller->checked(isHealthy, m_world.steadyNow()) / std::chrono::microseconds(1);
     m_checksAt = m_world.now() + std::min(isStarting ? 500 * millisecond : m_world.script.ttl / 3, limit);
 }

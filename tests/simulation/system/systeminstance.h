@@ -52,6 +52,7 @@ private:
     VirtualTime m_programStartedAt = 0;
     VirtualTime m_checksAt = farAhead;
     VirtualTime m_drainedAt = farAhead;
+    bool m_keepsHost = false; ///< The present restart lets the host expire.
 };
 
 } // namespace nesoi::simulation
