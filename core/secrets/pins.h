@@ -58,6 +58,7 @@ struct SecretUse {
     ResourcePath path; ///< Of the application, the rollout or the proposal.
     std::string version;
     Kind kind = Kind::Stored;
+    qint64 instances = 0; ///< How many need it, unless it is Stored.
 };
 
 using SecretUses = std::map<std::string, std::vector<SecretUse>>; ///< By the names of the secrets.

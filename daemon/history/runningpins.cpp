@@ -19,22 +19,26 @@ namespace
 
 constexpr size_t maxRunningVersions = 64; ///< Of one application and kind. Hosts can name any number of them.
 
-using RunningVersions = std::map<std::pair<ResourcePath, SecretUse::Kind>, std::set<qint64>>;
+using RunningVersions = std::map<std::pair<ResourcePath, SecretUse::Kind>, std::map<qint64, qint64>>;
 
-/// Returns the times of the versions that instances need besides the stored ones, by application and kind of use.
+/// Counts the instances that need other versions than the stored ones: by application, kind of use, and time.
 RunningVersions findRunningVersions(const Store &store, const RunningPinsQuery &query)
 {
     RunningVersions running;
     const auto add = [&](const Instance &instance, const ResourcePath &application, SecretUse::Kind kind, qint64 time) {
         const RecordPointer stored = time == 0 ? RecordPointer() : store.findIncludingTombstone(application);
-        if (stored && stored->time.toMicroseconds() != time && instance.mayRead(store, application)
-            && running[{application, kind}].size() < maxRunningVersions)
-            running[{application, kind}].insert(time);
+        if (!stored || stored->time.toMicroseconds() == time || !instance.mayRead(store, application))
+            return;
+        auto &counts = running[{application, kind}];
+        if (counts.size() < maxRunningVersions || counts.contains(time))
+            ++counts[time];
     };
+    std::set<ResourcePath> seen; // An instance may have several of the applications.
     for (const ResourcePath &subject : query.applications.value_or(std::set{ResourcePath::services()})) {
         for (const Instance &instance : instancesOf(store, query.isAlive, subject)) {
             // One that is restarting or unhealthy has only a report, and is the most likely to fall back.
-            if (!instance.isAlive() && (!instance.report || hasExited(instance.state)))
+            if ((!instance.isAlive() && (!instance.report || hasExited(instance.state)))
+                || !seen.insert(instance.path).second)
                 continue;
             for (const auto &[application, versions] : ReportedVersions::parse(instance.attributes())) {
                 add(instance, application, SecretUse::Kind::Running, versions.used);
@@ -71,7 +75,7 @@ Result<SecretUses, StorageError> findRunningPins(HistoryAccess &access, const Ru
     SecretUses uses;
     for (const auto &[key, moments] : findRunningVersions(access.store, query)) {
         const auto &[application, kind] = key;
-        for (const qint64 moment : moments) {
+        for (const auto &[moment, count] : moments) {
             const auto reader = access.reader();
             const auto records = reader ? readRunningVersion(**reader, application, moment) : reader.error();
             if (!records)
@@ -82,7 +86,7 @@ Result<SecretUses, StorageError> findRunningPins(HistoryAccess &access, const Ru
                 const auto rollout = record->path() == application ? std::nullopt : Rollout::parse(*record);
                 for (const auto &[name, id] :
                      secretPinsIn(rollout ? QByteArrayView(rollout->candidate.text) : record->body()))
-                    uses[name].push_back({application, id, kind});
+                    uses[name].push_back({application, id, kind, count});
             }
         }
     }

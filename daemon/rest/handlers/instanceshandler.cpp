@@ -43,6 +43,18 @@ QString nameAmong(std::span<const std::string_view> names, auto value)
     return QString::fromLatin1(QByteArrayView(names[size_t(value)]));
 }
 
+QJsonObject describeRefusedVersion(const RefusedVersion &refusal)
+{
+    QJsonObject object{{u"version"_s, shortenDetail(refusal.version)},
+                       {u"cause"_s, shortenDetail(refusal.cause.name())},
+                       {u"detail"_s, shortenDetail(refusal.detail)}};
+    if (const std::string_view subcause = refusal.cause.row().subcause; !subcause.empty())
+        object[u"subcause"] = QString::fromLatin1(QByteArrayView(subcause));
+    if (refusal.exitCode)
+        object[u"exit_code"] = QString::number(*refusal.exitCode);
+    return object;
+}
+
 /// Makes the response of one moment.
 class InstanceList
 {
@@ -158,16 +170,18 @@ QJsonObject InstanceList::describe(const Instance &instance)
         if (mayRead(m_read.access, application.text()))
             applications[QString::fromLatin1(application.text())] = describeUse(instance, application, versions);
     }
-    for (const ConfigValue &entry : entriesOf(instance.attributes(), host_attribute::refused)) {
-        const QString application = QString::fromStdString(entry.key);
-        if (!applications.contains(application))
-            continue;
-        const RefusedVersion refusal = RefusedVersion::parse(entry);
-        QJsonObject use = applications[application].toObject();
-        use[u"refused"] = QJsonObject{{u"version"_s, shortenDetail(refusal.version)},
-                                      {u"cause"_s, shortenDetail(refusal.cause.name())},
-                                      {u"detail"_s, shortenDetail(refusal.detail)}};
-        applications[application] = use;
+    const auto addToUse = [&applications](const std::string &application, QStringView key, const QJsonValue &value) {
+        if (const auto found = applications.find(QString::fromStdString(application)); found != applications.end()) {
+            QJsonObject use = found->toObject();
+            use[key] = value;
+            *found = use;
+        }
+    };
+    for (const ConfigValue &entry : entriesOf(instance.attributes(), host_attribute::refused))
+        addToUse(entry.key, u"refused", describeRefusedVersion(RefusedVersion::parse(entry)));
+    for (const ConfigValue &entry : entriesOf(instance.attributes(), host_attribute::turn)) {
+        if (const auto state = parseEnumName<TurnState>(turnStateNames, entry.at("state").text))
+            addToUse(entry.key, u"turn", nameAmong(turnStateNames, *state));
     }
     return {{u"host"_s, QString::fromLatin1(instance.path.text())},
             {u"state"_s, nameAmong(instanceStateNames, instance.state)},

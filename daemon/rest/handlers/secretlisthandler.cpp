@@ -52,14 +52,17 @@ std::optional<QJsonObject> describeSecret(const Store &store, const TokenPointer
     for (const SecretUse &use : uses) {
         const QByteArray path = use.path.text() + (use.kind == SecretUse::Kind::Running ? "/instances" : "")
             + (use.kind == SecretUse::Kind::Fallback ? "/fallback" : "");
+        QJsonObject object{{u"application"_s, QString::fromLatin1(use.path.subject().text())},
+                           {u"path"_s, QString::fromLatin1(path)},
+                           {u"version"_s, textOrNull(use.version)}};
+        if (use.instances > 0)
+            object[u"instances"] = use.instances;
         if (!mayRead(access, use.path.text()))
             hidden += use.kind == SecretUse::Kind::Unconfirmed ? 0 : 1;
         else if (use.kind == SecretUse::Kind::Unconfirmed)
             unconfirmed[use.version].append(QString::fromLatin1(path));
         else
-            shown.append(QJsonObject{{u"application"_s, QString::fromLatin1(use.path.subject().text())},
-                                     {u"path"_s, QString::fromLatin1(path)},
-                                     {u"version"_s, textOrNull(use.version)}});
+            shown.append(object);
     }
     QJsonArray versions;
     for (const SecretVersion &version : secretVersionsOf(store, name)) {
@@ -96,8 +99,10 @@ SecretUses withRunningPins(SecretUses uses, const SecretUses &running)
                 return other.version == use.version && other.path.subject() == use.path
                     && (other.kind != SecretUse::Kind::Unconfirmed || use.kind == other.kind);
             };
-            if (std::ranges::none_of(uses[name], isSame))
+            if (const auto same = std::ranges::find_if(uses[name], isSame); same == uses[name].end())
                 uses[name].push_back(use);
+            else if (same->kind == use.kind)
+                same->instances += use.instances;
         }
     }
     return uses;

@@ -48,6 +48,7 @@ struct StatusPage {
     InstanceCounts instances;
     UnhealthyInstances unhealthy;
     QJsonArray related{}; ///< For an application, the problems of the services of its instances.
+    std::optional<QJsonObject> uses{}; ///< The member `used_in`.
 };
 
 bool isInStatusScope(QByteArrayView path, QByteArrayView scope)
@@ -129,6 +130,22 @@ QJsonArray selectRelated(const StatusBoard::State &state, const Read &read)
     return related;
 }
 
+/// Returns those of these services in which an application has instances, for each one that the client may read.
+QJsonObject selectUses(const StatusBoard::State &state, const Read &read, const QSet<QByteArray> &services)
+{
+    std::map<QByteArray, QJsonArray> sorted; // A QJsonObject takes keys quickly only in their order.
+    for (auto used = state.services.begin(); !services.isEmpty() && used != state.services.end(); ++used) {
+        for (const QByteArray &service : *used) {
+            if (services.contains(service) && mayRead(read.access, used.key()))
+                sorted[used.key()].append(QString::fromLatin1(service));
+        }
+    }
+    QJsonObject uses;
+    for (const auto &[application, paths] : sorted)
+        uses[QLatin1StringView(application)] = paths;
+    return uses;
+}
+
 StatusPage selectEntries(const StatusBoard::State &state, const Read &read)
 {
     StatusPage page{{}, {}, state.gaps, state.instances.value(read.statusOf), selectUnhealthy(state, read)};
@@ -141,15 +158,22 @@ StatusPage selectEntries(const StatusBoard::State &state, const Read &read)
         page.gaps.insert(StatusGap::Limit);
         page.unhealthy = page.unhealthy.first(read.selection.limit);
     }
+    QSet<QByteArray> failing; // The services whose problems are listed.
     for (const auto &[key, row] : state.rows) {
         if (!isInStatusScope(row.entry.path, read.statusOf) || (!seesAll && !maySeeEntry(*read.access, row.entry)))
             continue;
-        ++page.counts.at(size_t(traitsOf(row.entry.type).severity));
-        if (page.entries.size() < read.selection.limit)
-            page.entries.append(textForReader(row, read));
-        else
+        const StatusSeverity severity = traitsOf(row.entry.type).severity;
+        ++page.counts.at(size_t(severity));
+        if (page.entries.size() >= read.selection.limit) {
             page.gaps.insert(StatusGap::Limit);
+            continue;
+        }
+        page.entries.append(textForReader(row, read));
+        if (read.listsUses && severity != StatusSeverity::Info && isOfService(row.entry))
+            failing.insert(row.entry.path);
     }
+    if (read.listsUses)
+        page.uses = selectUses(state, read, failing);
     return page;
 }
 
@@ -188,6 +212,8 @@ QByteArray printStatusPage(const StatusPage &page, const RecordPointer &applicat
         object[u"unhealthy"] = unhealthy;
     if (!page.related.isEmpty())
         object[u"related"] = page.related;
+    if (page.uses)
+        object[u"used_in"] = *page.uses;
     QByteArray text = toText(object);
     if (!page.entries.isEmpty()) // They are the first array.
         text.insert(text.indexOf(']'), QByteArray('\n' + page.entries.join(",\n") + "\n  "));
@@ -249,6 +275,10 @@ std::optional<Response> getStatus(const ApiCall &call)
     const auto scope = parseStatusScope(call.target);
     if (!read || !scope)
         return Response::of(read ? scope.error() : read.error());
+    const auto listsUses = call.target.flag("used_in");
+    if (!listsUses)
+        return Response::of(listsUses.error());
+    read->listsUses = *listsUses;
     read->statusOf = *scope;
     read->access = call.access;
     read->selection.limit = statusLimitOf(read->selection);

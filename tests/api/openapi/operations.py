@@ -513,6 +513,7 @@ class OpenNode(ApiTest):
                   {"nesoi_state": "crashed", "reason": "It exited.", "using": {"/app/shop": version}})
         self.assertEqual(self.send(200, "GET", "/instances?limit=1").json()["down"], ["/srv/shop"])
         self.assertEqual(len(self.send(200, "GET", "/status?path=/app/shop").json()["related"]), 1)
+        self.assertEqual(self.send(200, "GET", "/status?used_in=true").json()["used_in"], {"/app/shop": ["/srv/shop"]})
         self.read_conditionally("/instances?path=/app/shop")
 
     def test_records_for_the_status(self) -> None:

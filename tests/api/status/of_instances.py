@@ -223,6 +223,7 @@ class Blame(InstanceTest):
         self.report("other/o1", "crashed", "other", using={"/app/mail": self.change(2)})
         self.assertNotIn("/app/mail", str(self.entries()["service-unhealthy"]))
         self.assertNotIn("related", self.node.get("/status?path=/app/mail"))
+        self.assertEqual(self.node.get("/status?used_in=true")["used_in"], {})
         self.assertEqual(self.instances("/app/mail")["down"], [])
 
     def test_creating_an_application_is_untested_only_if_a_live_host_waits_for_it(self):
