@@ -148,9 +148,9 @@ void Console::countProblems()
 {
     const AttentionReport &report = StatusWatch::of(m_client).report();
     m_problems.clear();
-    for (const auto &[path, index] : report.worstByPath.asKeyValueRange()) {
+    for (const auto &[path, indexes] : report.byPath.asKeyValueRange()) {
         // Without its type, an entry leads to the page that lists its resource.
-        if (report.entries.at(index).isProblem())
+        if (report.entries.at(indexes.first()).isProblem())
             ++m_problems[placeOfEntry({.path = path}).page];
     }
     const auto needsApproval = [](const AttentionEntry &entry) {

@@ -75,6 +75,9 @@ Place placeOfEntry(const AttentionEntry &entry)
         return placeOfMember(entry.member());
     if (entry.details.contains(u"rollout_state"))
         return placeOf(path->part(ResourceKind::Rollout));
+    const Place instances{pageId::applications, QString::fromLatin1(entry.path) + QLatin1StringView("/status")};
+    if (entry.type == VersionRefused && entry.timeIn(u"working_version") > 0)
+        return instances;
     if (const auto changedAt = parseTime(detail(u"changed_at")))
         return placeOfChange(entry.blamedPath(), *changedAt);
     if (entry.isOneOf(
@@ -84,7 +87,7 @@ Place placeOfEntry(const AttentionEntry &entry)
         return placeOfChange(entry.path, changeBeforeLatest);
     if (path->kind() == ResourceKind::Application
         && entry.isOneOf({VersionOutdated, VersionKept, PatchIgnored, InstancesWaiting}))
-        return {pageId::applications, QString::fromLatin1(entry.path) + QLatin1StringView("/status")};
+        return instances;
     if (const auto secret = ResourcePath::secrets().member(detail(u"secret")))
         return placeOf(*secret);
     return placeOf(path->kind() == ResourceKind::Application ? path->part(ResourceKind::Rollout) : *path);

@@ -64,17 +64,23 @@ void VersionDiff::showChange(const ShownVersion &change)
 void VersionDiff::compare(const ResourcePath &path, const QByteArrayList &versions, const QStringList &titles,
                           const ShownVersion *rollout)
 {
-    const auto showTexts = [this, path, titles](const QList<ResourceSnapshot> &texts) {
-        m_diff->setTitles(titles.value(0), titles.value(1));
+    const auto showRead = [this, path, titles](const QList<ResourceSnapshot> &texts) {
         QByteArrayList schemas{texts[2].text, texts[3].text};
         schemas.removeAll(QByteArray());
-        m_schemas = {{path, '[' + schemas.join(',') + ']'}};
-        m_diff->setDocuments(path, texts[0].text, texts[1].text, m_schemas.value(path));
-        m_problem->hide();
-        m_diff->show();
+        showTexts(path, {texts[0].text, texts[1].text}, titles, '[' + schemas.join(',') + ']');
     };
     m_schemas.clear();
-    readTexts(path, versions, showTexts, rollout);
+    readTexts(path, versions, showRead, rollout);
+}
+
+void VersionDiff::showTexts(const ResourcePath &path, const QByteArrayList &texts, const QStringList &titles,
+                            const QByteArray &schema)
+{
+    m_schemas = {{path, schema}};
+    m_diff->setTitles(titles.value(0), titles.value(1));
+    m_diff->setDocuments(path, texts.at(0), texts.at(1), schema);
+    m_problem->hide();
+    m_diff->show();
 }
 
 /// Shows this text instead of a difference.

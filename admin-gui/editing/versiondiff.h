@@ -41,6 +41,9 @@ public:
                  const ShownVersion *rollout = nullptr);
     void readTexts(const ResourcePath &path, const QByteArrayList &versions, const TextsRead &done,
                    const ShownVersion *rollout = nullptr);
+    /// texts and titles: of the two sides. schema: masks their secrets.
+    void showTexts(const ResourcePath &path, const QByteArrayList &texts, const QStringList &titles,
+                   const QByteArray &schema);
 
     [[nodiscard]] DiffView &view() const { return *m_diff; }
     /// Returns those that mask the shown difference, as for Plan::schemas.

@@ -335,7 +335,10 @@ QString StatusTexts::state(const AttentionReport &report, const QByteArray &path
 {
     if (const AttentionEntry *entry = report.worstOf(path))
         return describe(*entry).summary;
-    return report.coversResources() ? tr("All is well.") : caveat(report);
+    if (report.covers(path))
+        return tr("All is well.");
+    return report.coversResources() ? tr("The health of its instances is unknown, because this node is too old.")
+                                    : caveat(report);
 }
 
 QString StatusTexts::caveat(const AttentionReport &report)

@@ -246,12 +246,6 @@ void ModelsTest::hostModelShowsLabelsAndVersions()
     applications.put({"shop", *parseTime(time('4'))});
     QVERIFY(changed.wait(60'000));
     QCOMPARE(column(model, HostModel::Configuration).first(), u"shop: old"_s);
-
-    put("late", '1', refusal + R"(, "nesoi_late": {"/app/shop": "waiting"})");
-    for (const HostRow &row : table.rows()) {
-        const ApplicationUse *use = row.useOf("shop");
-        QCOMPARE(use && use->refuses(*parseTime(time('2'))), row.path().text() == "/srv/web/e");
-    }
 }
 
 void ModelsTest::hostModelFollowsALargeService()

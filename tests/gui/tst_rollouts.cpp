@@ -14,12 +14,14 @@
 #include "keyfile.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/applications/instancemodel.h"
+#include "pages/applications/instancestab.h"
 #include "pages/applications/rolloutview.h"
-#include "pages/applications/statusview.h"
+#include "pages/applications/runningdiff.h"
 #include "pagewindow.h"
 #include "planreview.h"
 #include "rejectingproxy.h"
 #include "runninginstance.h"
+#include "shell/look/theme.h"
 #include "signin.h"
 
 #include <QCheckBox>
@@ -74,16 +76,20 @@ struct Fixture : PageWindow {
     [[nodiscard]] ResourceEditor &editor() const { return page->browser().editor(); }
     void showRollout() const { page->select(u"/app/shop/rollout"_s); }
     void showStatus() const { page->select(u"/app/shop/status"_s); }
+    [[nodiscard]] bool showTimeline() const
+    {
+        showRollout();
+        return clickSoon(u"showTimeline"_s);
+    }
     [[nodiscard]] bool showsLine(const QString &line) const
     {
         return std::ranges::any_of(page->findChildren<CodePane *>(), [&line](const CodePane *pane) {
             return pane->isVisible() && pane->text().contains(line);
         });
     }
-    template <typename Tab = RolloutView>
     [[nodiscard]] bool hasMark() const
     {
-        return !editor().views().tabIcon(editor().views().indexOf(page->findChild<Tab *>())).isNull();
+        return !editor().views().tabIcon(editor().views().indexOf(page->findChild<InstancesTab *>())).isNull();
     }
     [[nodiscard]] bool protect()
     {
@@ -114,14 +120,14 @@ struct Fixture : PageWindow {
         return waitFor([&] { return click(*page, name); });
     }
     /// Registers a host that says that it uses the application. It never gets a change.
-    void putInstance(const QByteArray &name, int support = 1)
+    void putInstance(const QByteArray &name, int support = 1, QJsonObject host = {})
     {
         const QJsonObject used{{u"/app/shop"_s, jsonOf(rest().get("/app/shop")).value("updated_at"_L1)}};
-        const QJsonObject host{{u"endpoints"_s, QJsonObject()},
-                               {u"name"_s, QString::fromLatin1(name)},
-                               {u"nesoi_rollout"_s, support},
-                               {u"nesoi_secrets"_s, 1},
-                               {u"using"_s, used}};
+        host.insert(u"endpoints"_s, QJsonObject());
+        host.insert(u"name"_s, QString::fromLatin1(name));
+        host.insert(u"nesoi_rollout"_s, support);
+        host.insert(u"nesoi_secrets"_s, 1);
+        host.insert(u"using"_s, used);
         rest().put("/srv/shop/" + name, QJsonDocument(host).toJson());
     }
 };
@@ -143,8 +149,11 @@ private Q_SLOTS:
     void keepsItsOptionsAfterACancelAndALostResponse();
     void countsDownFromTheChangeOfAHostNotFromItsHeartbeat();
     void listsChangesAndRolloutsInOneTimeline();
-    void showsARefusalOnlyWithItsOwnChange();
+    void showsARefusalWithoutTheRolloutBeforeIt();
     void keepsUnhealthyInstancesListed();
+    void showsTwelveInstancesBesideARollout();
+    void showsTheProgressOfTurns();
+    void keepsItsActionsIfANodeListsNoInstances();
     void showsSitesPatchesAndAFloor();
     void explainsAProposalAndOffersWhatTheTokenMayDo();
     void showsAnApproverTheWarningsOfTheAuthor();
@@ -166,7 +175,7 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     const RunningInstance one(f.node.port(), u"web1"_s);
     const RunningInstance canary(f.node.port(), u"web2"_s, {u"--label"_s, u"canary"_s});
     f.putInstance("web3", 0);
-    QVERIFY(f.waitForInstances(InstanceModel::Labels, {{}, u"canary"_s, {}}));
+    QVERIFY(f.waitForInstances(InstanceModel::Site, {{}, {}, u"canary"_s}));
     const QByteArray changed = yamlFile().replace("Old.", "New.");
 
     f.edit("Old.", "New.");
@@ -181,11 +190,11 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     QVERIFY(f.waitForText(u"step 1 of 2"_s));
     QVERIFY(f.waitForText(u"Reason: new zone"_s));
     QVERIFY(f.waitForText(u"does not reload: shop/web3"_s));
-    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"current"_s, u"trying"_s, u"current"_s}));
+    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"stored"_s, u"stored"_s, u"trying"_s}));
     QCOMPARE(canary.file(), changed);
     QCOMPARE(one.file(), yamlFile());
-    QVERIFY(!f.editor().isEdited());
-    QVERIFY(waitFor([&] { return f.page->findChild<RolloutView *>()->findChild<DiffView *>()->changeCount() == 1; }));
+    QVERIFY(!f.editor().isEdited() && f.clickSoon(u"showDifference"_s));
+    QVERIFY(waitFor([&] { return f.page->findChild<RunningDiff *>()->findChild<DiffView *>()->changeCount() == 1; }));
     takePicture(f.window, u"rollout-running"_s);
 
     f.editor().views().setCurrentIndex(0);
@@ -201,11 +210,11 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     QVERIFY2(promotion.text().contains(u"affected: shop/web1, shop/web3"_s), qPrintable(promotion.text()));
     QVERIFY(promotion.send());
     QVERIFY(f.waitForText(u"Promoted"_s));
-    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"old"_s, u"current"_s, u"current"_s}));
+    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"stored"_s, u"old"_s, u"stored"_s}));
     QCOMPARE(f.rest().get("/app/shop/config").body, changed);
     takePicture(f.window, u"rollout-promoted"_s);
-    QVERIFY(f.waitForText(u"Before"_s));
-    QCOMPARE(f.page->findChild<RolloutView *>()->findChild<DiffView *>()->changeCount(), 1);
+    QVERIFY(f.waitForText(u"Running ("_s)); // The third instance never gets the change.
+    QCOMPARE(f.page->findChild<RunningDiff *>()->findChild<DiffView *>()->changeCount(), 1);
 
     QVERIFY(f.clickSoon(u"undoRollout"_s));
     QVERIFY(PlanReview(f.window).send());
@@ -328,10 +337,8 @@ void RolloutsTest::refusesWhatARolloutCannotDo()
     f.rest().put("/app/shop", R"({"name": "shop", "config": {"z": 1.10, "a": 1}, "owner": "ann"})");
     QVERIFY(f.open() && f.waitUntilRead());
     f.showRollout();
-    QVERIFY(f.waitForText(u"No rollout yet"_s));
-    takePicture(f.window, u"rollout-none"_s);
-    f.showStatus();
-    QVERIFY(f.waitForText(u"No instance is registered"_s));
+    QVERIFY(f.waitForText(u"No instance is registered"_s) && f.waitForText(u"No instance is in service"_s));
+    QVERIFY(!f.page->findChild<RolloutView *>()->isVisible());
     takePicture(f.window, u"status-none"_s);
     const auto refusal = [&f] {
         if (!f.clickSoon(u"rollOut"_s))
@@ -415,8 +422,7 @@ void RolloutsTest::countsDownFromTheChangeOfAHostNotFromItsHeartbeat()
 void RolloutsTest::listsChangesAndRolloutsInOneTimeline()
 {
     Fixture f;
-    QVERIFY(f.beginWithRollout("max: 30\n") && f.waitForText(u"step 1 of 1"_s));
-    f.showStatus();
+    QVERIFY(f.beginWithRollout("max: 30\n") && f.waitForText(u"step 1 of 1"_s) && f.showTimeline());
     const QAbstractItemModel &rows = *f.page->findChild<VersionList *>()->model();
     QTRY_COMPARE(rows.rowCount(), 2);
     QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
@@ -427,33 +433,34 @@ void RolloutsTest::listsChangesAndRolloutsInOneTimeline()
     takePicture(f.window, u"status-timeline"_s);
 }
 
-void RolloutsTest::showsARefusalOnlyWithItsOwnChange()
+void RolloutsTest::showsARefusalWithoutTheRolloutBeforeIt()
 {
     Fixture f;
     QVERIFY(f.begin("max: 20\n"));
     const RunningInstance instance(f.node.port(), u"web1"_s, {u"--verify"_s, u"grep -q 20"_s});
-    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"current"_s}) && !f.hasMark<StatusView>());
+    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"stored"_s}) && !f.hasMark());
     QCOMPARE(f.rest().post("/app/shop/rollout", "max: 400\n", "Nesoi-Reason: for the sale\r\n").status, 201);
     f.showRollout();
     QVERIFY(f.waitForText(u"Rolled back"_s));
     f.rest().put("/app/shop/config", "max: 30\n", "Nesoi-Reason: quick fix\r\n");
-    QTRY_VERIFY(f.hasMark<StatusView>() && !f.hasMark());
-    const QString refusal = u"refused the current version"_s;
-    QVERIFY(f.waitForText(u"has changed since"_s) && !showsText(*f.page, refusal));
+    QVERIFY(f.waitForText(u"refused the current version"_s) && f.waitForText(u"shop/web1: Its --verify command"_s)
+            && f.waitForText(u"quick fix"_s) && f.hasMark());
+    QTRY_VERIFY(!showsText(*f.page, u"Rolled back"_s));
+    QVERIFY(f.waitForInstances(
+        InstanceModel::Reason,
+        {u"Refused the stored version. Its --verify command refused the change with exit code 1."_s}));
 
-    f.showStatus();
-    QVERIFY(f.waitForText(refusal) && f.waitForText(u"shop/web1: Its --verify command"_s)
-            && f.waitForText(u"quick fix"_s));
+    QVERIFY(f.showTimeline());
     QTRY_VERIFY(f.showsLine(u"max: 30"_s));
     takePicture(f.window, u"status-refused"_s);
     auto *timeline = f.page->findChild<VersionList *>();
     QTest::keyClick(timeline, Qt::Key_Down);
-    QVERIFY(showsText(*f.page, u"for the sale"_s) && !showsText(*f.page, refusal) && !f.showsLine(u"max: 30"_s));
+    QVERIFY(showsText(*f.page, u"for the sale"_s) && !f.showsLine(u"max: 30"_s));
     QTRY_VERIFY(f.showsLine(u"max: 400"_s));
     QTest::keyClick(timeline, Qt::Key_Up);
     QVERIFY(f.clickSoon(u"Undo…"_s) && PlanReview(f.window).send());
     QCOMPARE(f.rest().get("/app/shop/config").body, "max: 20\n");
-    QTRY_VERIFY(!f.hasMark<StatusView>());
+    QTRY_VERIFY(!f.hasMark());
 }
 
 void RolloutsTest::keepsUnhealthyInstancesListed()
@@ -463,12 +470,12 @@ void RolloutsTest::keepsUnhealthyInstancesListed()
     const QStringList check{u"--check-command"_s, u"grep -q 20 shop.conf"_s, u"--ttl"_s, u"3"_s};
     const RunningInstance canary(f.node.port(), u"web1"_s, check);
     const RunningInstance other(f.node.port(), u"web2"_s, check);
-    QVERIFY(f.waitForText(u"2 of 2 instances use it"_s));
+    QVERIFY(f.waitForText(u"2 of 2 instance(s) healthy"_s) && f.waitForText(u"Stored version on 2 of 2"_s));
     QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 30\n").status, 201);
     f.showRollout();
-    QVERIFY(f.waitForText(u"shop/web1: health check failing"_s)
-            && f.waitForText(u"1 of 2 instances use it, 1 unhealthy"_s));
-    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"trying"_s, u"current"_s}));
+    QVERIFY(f.waitForInstances(InstanceModel::State, {u"unhealthy"_s, u"serving"_s})
+            && f.waitForText(u"1 of 2 instance(s) healthy"_s) && f.waitForText(u"on 1 of 2, 1 in a rollout"_s));
+    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"trying"_s, u"stored"_s}));
     QCOMPARE(f.rest().get("/srv/shop/web1").status, 404);
     takePicture(f.window, u"rollout-canary"_s);
 
@@ -476,10 +483,73 @@ void RolloutsTest::keepsUnhealthyInstancesListed()
     delete f.page;
     QVERIFY(f.protect() && f.open());
     f.showStatus();
-    QVERIFY(f.waitForText(u"runs on 2 unhealthy"_s) && f.waitForText(u"0 of 2 instance"_s) && f.hasMark<StatusView>());
+    QVERIFY(f.waitForText(u"0 of 2 instance(s) healthy"_s) && f.waitForText(u"/srv/shop: 0 of 2"_s) && f.hasMark());
     takePicture(f.window, u"status-down"_s);
+    QVERIFY(f.clickSoon(u"restoreWorking"_s) && PlanReview(f.window).send());
+    QVERIFY(f.waitForText(u"2 of 2 instance(s) healthy"_s));
+}
+
+void RolloutsTest::showsTwelveInstancesBesideARollout()
+{
+    const Theme theme = Theme::light();
+    qApp->setStyleSheet(theme.styleSheet());
+    const auto reset = qScopeGuard([] { qApp->setStyleSheet({}); });
+    Fixture f;
+    QVERIFY(f.begin("max: 20\n"));
+    for (int number = 10; number < 22; ++number)
+        f.putInstance("web" + QByteArray::number(number), 1,
+                      {{u"labels"_s, QJsonArray{number % 2 ? u"eu"_s : u"us"_s}}});
+    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600&waves=eu,us", "max: 30\n", "Nesoi-Reason: sale\r\n").status,
+             201);
+    f.showRollout();
+    QStringList sites(12);
+    sites[0] = u"eu"_s;
+    sites[6] = u"us"_s;
+    QVERIFY(f.waitForText(u"Rollout in step 1"_s) && f.waitForInstances(InstanceModel::Site, sites));
+    takePicture(f.window, u"instances-twelve"_s);
+    const auto &list = *f.page->findChild<InstancesTab *>()->findChild<QTreeView *>();
+    QTRY_VERIFY(list.viewport()->rect().contains(list.visualRect(list.model()->index(11, InstanceModel::Name))));
+    QCOMPARE(f.window.size(), QSize(1076, 670));
+}
+
+void RolloutsTest::showsTheProgressOfTurns()
+{
+    Fixture f;
+    QVERIFY(f.begin("max: 20\n"));
+    const RunningInstance first(f.node.port(), u"web1"_s);
+    const RunningInstance second(f.node.port(), u"web2"_s);
+    const RunningInstance third(f.node.port(), u"web3"_s);
+    QVERIFY(f.waitForText(u"3 of 3 instance(s) healthy"_s));
+    QCOMPARE(f.rest().put("/policies/few", R"({"name": "few", "covers": "/srv/shop", "restart_budget": 1})").status,
+             201);
+    f.rest().put("/app/shop/config", "max: 30\n");
+    f.showRollout();
+    QVERIFY(f.waitForText(u"Taking turns: 0 done, 1 trying, 2 waiting"_s));
+    takePicture(f.window, u"instances-turns"_s);
+    QVERIFY(f.waitForText(u"Stored version on 3 of 3"_s));
+    QTRY_VERIFY(!showsText(*f.page, u"Taking turns"_s));
+}
+
+void RolloutsTest::keepsItsActionsIfANodeListsNoInstances()
+{
+    Fixture f;
+    QVERIFY(f.start());
+    f.rest().put("/app/shop/config?format=yaml", "max: 20\n");
+    f.rest().put("/app/shop/config", "max: 25\n");
+    f.putInstance("web1");
+    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 30\n").status, 201);
+    const RejectingProxy old(f.node.port(), {"GET /instances"});
+    QVERIFY(f.connectThrough(old) && f.open());
+    f.showRollout();
+    QVERIFY(f.waitForText(u"too old to list instances"_s) && f.waitForText(u"running version unknown"_s));
+    QVERIFY(f.clickSoon(u"abort"_s) && PlanReview(f.window).send() && f.waitForText(u"Aborted"_s));
+    takePicture(f.window, u"instances-old-node"_s);
+    QVERIFY(f.showTimeline());
+    auto *timeline = f.page->findChild<VersionList *>();
+    QTRY_COMPARE(timeline->selectedVersions().size(), 1);
+    QTest::keyClick(timeline, Qt::Key_Down);
     QVERIFY(f.clickSoon(u"goBack"_s) && PlanReview(f.window).send());
-    QVERIFY(f.waitForText(u"2 of 2 instances use it"_s));
+    QCOMPARE(f.rest().get("/app/shop/config").body, "max: 20\n");
 }
 
 void RolloutsTest::showsSitesPatchesAndAFloor()
@@ -508,8 +578,7 @@ void RolloutsTest::showsSitesPatchesAndAFloor()
             && f.waitForText(u"Urgent rollout"_s));
     takePicture(f.window, u"rollout-waves"_s);
     QVERIFY(f.waitForText(u"The site us could not be reached"_s));
-    f.showStatus();
-    QVERIFY(f.waitForText(u"floor"_s) && f.waitForText(u"A site was lost"_s));
+    QVERIFY(f.showTimeline() && f.waitForText(u"floor"_s) && f.waitForText(u"A site was lost"_s));
     QTRY_VERIFY(f.showsLine(u"30"_s));
     takePicture(f.window, u"status-floor"_s);
 }
@@ -686,7 +755,7 @@ void RolloutsTest::proposesASaveAndWithdrawsIt()
     QVERIFY(!rejection.canSend());
     rejection.setReason(u"not today"_s);
     QVERIFY(rejection.send());
-    QVERIFY(f.waitForText(u"Rejected by admin"_s) && f.waitForText(u"not today"_s) && f.hasMark());
+    QVERIFY(f.waitForText(u"Rejected by admin"_s) && f.waitForText(u"not today"_s));
     QVERIFY(f.clickSoon(u"editCandidate"_s));
     QVERIFY(f.editor().document().contains("# enough"));
 }
@@ -724,8 +793,6 @@ void RolloutsTest::saysWhatTheTokenMayNotRead()
     f.client.connectTo({f.address()}, {.token = createToken(f.node.port(), key, "ann", R"({"/app/shop": "read"})")});
     QVERIFY(f.open());
     f.showRollout();
-    QVERIFY(f.waitForText(u"No rollout yet"_s));
-    f.showStatus();
     QVERIFY(f.waitForText(u"does not have permission to read services"_s));
     takePicture(f.window, u"rollout-no-right"_s);
 }

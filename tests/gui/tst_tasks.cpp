@@ -2,17 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "charts/plots/timeplot.h"
+#include "client/catalog/statuswatch.h"
 #include "client/jobs/resourcetexts.h"
 #include "consolefixture.h"
 #include "editing/form/configeditor.h"
 #include "editing/places.h"
+#include "editor/diffview.h"
 #include "editor/jsoneditor.h"
+#include "editor/pane/codepane.h"
 #include "filedrop.h"
 #include "keyedconsole.h"
 #include "keyfile.h"
 #include "needs.h"
 #include "pages/applications/applicationlist.h"
 #include "pages/applications/rolloutview.h"
+#include "pages/applications/runningdiff.h"
 #include "pages/changes/changespage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/overview/statuslist.h"
@@ -27,6 +31,7 @@
 #include "shell/window/sidebarbutton.h"
 #include "signin.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QDir>
 #include <QLabel>
@@ -127,9 +132,11 @@ private Q_SLOTS:
     void undoTheCauseOfAnOutage();
     void undoACrashAndKeepALaterChange();
     void returnToTheVersionThatWorks();
+    void seeAnOutageThatNoChangeHasCaused();
     void findARefusedConfigurationByKeyboard();
     void copyAnApplicationToProduction();
     void rotateASecret();
+    void seeWhoStillUsesAnOldPassword();
     void copyTwoOfSevenChangesToProductionAndUndoThat();
     void giveAnApplicationItsToken();
     void rollOutABadChangeAndReadWhyItWasTakenBack();
@@ -362,14 +369,19 @@ void TasksTest::returnToTheVersionThatWorks()
     const QByteArray harmless = jsonOf(rest.put(file, "max: 900\nvat: 25")).value(u"updated_at").toString().toLatin1();
     QTRY_VERIFY(rest.get("/srv/shop/web1").body.contains(harmless) && count(u"refused") == 1);
     MainWindow &window = fixture.console().window();
+    window.resize(1280, 720);
     const auto &problems = *window.findChild<StatusList *>();
     QTRY_VERIFY(problems.entries().value(0).type == StatusType::VersionRefused);
 
     User user(window);
     user.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
-    QVERIFY(user.click(u"undoChanges"_s));
-    QCOMPARE(window.findChild<ChangesPage *>()->versions().selectedVersions().first().reason, u"larger pool"_s);
-    PlanReview(window).cancel();
+    QTRY_VERIFY(showsText(window, u"larger pool"_s) && showsText(window, u"Stored version on 0 of 1, 1 refused"_s));
+    const DiffView &difference = *window.findChild<RunningDiff *>()->findChild<DiffView *>();
+    QTRY_VERIFY(difference.isVisible() && showsText(difference, u"Works ("_s));
+    const auto panes = difference.findChildren<CodePane *>();
+    for (const QString &line : {u"max: 20"_s, u"max: 900"_s})
+        QVERIFY(std::ranges::any_of(panes, [&line](const CodePane *pane) { return pane->text().contains(line); }));
+    fixture.picture(u"task-working-version"_s);
 
     BannerStack banners;
     const Plan edit{.paths = {*ResourcePath::parse("/app/shop")},
@@ -378,12 +390,40 @@ void TasksTest::returnToTheVersionThatWorks()
     QTRY_VERIFY(PlanReview(window).text().contains(u"instances have refused"));
     PlanReview(window).cancel();
 
-    window.open({pageId::applications, u"/app/shop/status"_s});
-    QVERIFY(user.click(u"Undo…"_s));
+    QVERIFY(user.click(u"restoreWorking"_s));
     const PlanReview undo(window);
     QVERIFY(undo.text().contains(u"last version that worked") && !undo.text().contains(u"instances have refused"));
     QVERIFY(undo.send() && !showsText(window, u"with warnings"_s));
     QCOMPARE(rest.get("/app/shop/config").body, good);
+    QTRY_VERIFY(showsText(window, u"Stored version on 1 of 1"_s) && !button(window, u"restoreWorking"_s));
+}
+
+void TasksTest::seeAnOutageThatNoChangeHasCaused()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/shop/config?format=yaml", "max: 20\n"));
+    QVERIFY(fixture.put("/app/till", applicationBody("till")) && fixture.connect());
+    std::optional<QTemporaryFile> database(std::in_place);
+    QVERIFY(database->open());
+    const QStringList check{u"--check-command"_s, u"test -e "_s + database->fileName(), u"--ttl"_s, u"2"_s};
+    const RunningInstance first(fixture.node(0).port(), u"web1"_s, check);
+    const RunningInstance second(fixture.node(0).port(), u"web2"_s, check);
+    MainWindow &window = fixture.console().window();
+    window.resize(1280, 720);
+    window.open({pageId::applications, u"/app/shop/status"_s});
+    QTRY_VERIFY(showsText(window, u"2 of 2 instances healthy"_s));
+    const QAbstractItemModel &list = *window.findChild<ApplicationList *>()->view().model();
+    const auto state = [&list](int row) { return list.index(row, 0).data(Qt::AccessibleDescriptionRole).toString(); };
+    QTRY_COMPARE(state(0), u"All is well."_s);
+
+    database.reset();
+    QTRY_VERIFY(state(0).startsWith(u"0 of 2 healthy"_s) && showsText(window, u"0 of 2 instances healthy"_s));
+    QCOMPARE(state(1), u"All is well."_s);
+    const AttentionReport &status = StatusWatch::of(fixture.console().client()).report();
+    QCOMPARE(status.worstOf("/app/shop")->severity, StatusSeverity::Critical);
+    QVERIFY(showsText(window, u"Stored version on 2 of 2"_s) && !showsText(window, u"was changed"_s));
+    QVERIFY(!button(window, u"restoreWorking"_s) && !button(window, u"Undo…"_s));
+    fixture.picture(u"task-outage-application"_s);
 }
 
 void TasksTest::findARefusedConfigurationByKeyboard()
@@ -408,17 +448,13 @@ void TasksTest::findARefusedConfigurationByKeyboard()
     QVERIFY2(entry.contains(u"shop/web1: Its --verify command refused the change"_s), qPrintable(entry));
     takePicture(window, u"task-refused-overview"_s);
     User::pressEnter();
-    const VersionList &changes = window.findChild<ChangesPage *>()->versions();
-    QTRY_VERIFY(changes.isVisible() && changes.selectedVersions().size() == 1);
-    QCOMPARE(changes.selectedVersions().first().kind, ShownVersion::Kind::Replaced);
-    window.open({pageId::applications, u"/app/shop/rollout"_s});
-    QTRY_VERIFY(showsText(window, u"0 of 1 instances use it, 1 refused"_s));
-    QVERIFY(window.findChild<RolloutView *>()->isVisible());
+    QTRY_VERIFY(showsText(window, u"Stored version on 0 of 1, 1 refused"_s));
+    QTRY_VERIFY(window.findChild<RunningDiff *>()->isVisible());
     QCOMPARE(window.findChild<SidebarButton *>(pageId::applications)->badge(), (Badge{1, true}));
     takePicture(window, u"task-refused"_s);
 
     QVERIFY(fixture.put("/app/shop/config?format=yaml", good + "0"));
-    QTRY_VERIFY(showsText(window, u"1 of 1 instances use it"_s));
+    QTRY_VERIFY(showsText(window, u"Stored version on 1 of 1"_s));
     QTRY_COMPARE(problems.entries().size(), 1);
 }
 
@@ -779,6 +815,45 @@ void TasksTest::rotateASecret()
     QCOMPARE(jsonOf(fixture.read("/app/shop/rollout")).value(u"reason").toString(), u"yearly rotation"_s);
     QVERIFY(!showsText(fixture.window(), u"hunter2"_s));
     fixture.picture(u"task-rotated"_s);
+}
+
+void TasksTest::seeWhoStillUsesAnOldPassword()
+{
+    KeyedConsole fixture;
+    QVERIFY(fixture.start() && fixture.write("/secrets/db", "first"));
+    QVERIFY(fixture.write("/app/shop/config?format=text", "password nesoi-secret(db)\n"));
+    QTemporaryFile token;
+    QVERIFY(token.open() && token.write(fixture.key.adminToken()) > 0 && token.flush());
+    const QStringList options{u"--token-file"_s, token.fileName(), u"--fallback"_s, u"300"_s};
+    const RunningInstance first(fixture.keyed.port(), u"web1"_s, options);
+    const RunningInstance second(fixture.keyed.port(), u"web2"_s, options);
+    QVERIFY(fixture.signIn());
+    QTRY_COMPARE(countShopInstances(fixture.console().catalog()), 2);
+    MainWindow &window = fixture.window();
+    window.resize(1280, 720);
+
+    User user(window);
+    user.openPage(pageId::secrets);
+    QVERIFY(user.click(u"Rotate…"_s) && openDialog<Dialog>(window));
+    user.type(u"wrong2000"_s); // The program exits with it.
+    user.pressEnter();
+    const PlanReview review(window);
+    review.child<QCheckBox>("rollsOut").click();
+    QVERIFY(review.send());
+    QTRY_COMPARE(jsonOf(fixture.read("/status?path=/app/shop")).value(u"instances")[u"refused"].toInt(), 2);
+    const QStringList states{u"2 instances still use this version"_s, u"stored, but another version is still needed"_s};
+    QTRY_COMPARE(fixture.column("secretUses", 2), states);
+    const QStringList versions = fixture.column("secretVersions", 0);
+    QCOMPARE(fixture.column("secretUses", 1), (QStringList{versions.at(1), versions.at(0)}));
+    QVERIFY(first.file() == "password first\n" && second.file() == "password first\n");
+    fixture.picture(u"task-old-password"_s);
+
+    auto &uses = *window.findChild<QTreeWidget *>(u"secretUses"_s);
+    user.click(*uses.viewport(), uses.visualItemRect(uses.topLevelItem(0)).center());
+    QTest::keyClick(&uses, Qt::Key_Return);
+    QVERIFY(user.click(u"restoreWorking"_s) && PlanReview(window).send());
+    user.openPage(pageId::secrets);
+    QTRY_COMPARE(fixture.column("secretUses", 2).last(), u"older version"_s);
 }
 
 QTEST_MAIN(TasksTest)

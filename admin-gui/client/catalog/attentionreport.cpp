@@ -6,6 +6,7 @@
 #include "client/transport/timeparser.h"
 #include "resource/resourcepath.h"
 
+#include <QHash>
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -34,6 +35,39 @@ AttentionEntry parseAttentionEntry(const QJsonObject &object)
     return entry;
 }
 
+/// Reads what both routes have in common. list: the name of their main array.
+std::optional<AttentionReport> beginReport(const QJsonObject &object, QStringView list)
+{
+    constexpr qsizetype maxGaps = 100;
+    const QJsonArray gaps = object["incomplete"_L1].toArray();
+    if (!object[list].isArray() || object[list].toArray().size() > AttentionReport::maxEntries
+        || (gaps.isEmpty() && !object["complete"_L1].toBool()))
+        return std::nullopt;
+    AttentionReport report{.phase = AttentionReport::Phase::Read};
+    for (qsizetype i = 0; i < std::min(gaps.size(), maxGaps); ++i)
+        report.gaps.append({gaps[i]["reason"_L1].toString().toLatin1(), gaps[i]["summary"_L1].toString()});
+    return report;
+}
+
+/// usedIn: the member `used_in` of the status.
+void indexEntries(AttentionReport &report, const QJsonObject &usedIn)
+{
+    QHash<QByteArray, QByteArrayList> applications; // By their services.
+    for (auto application = usedIn.begin(); application != usedIn.end(); ++application) {
+        const QJsonArray services = application->toArray();
+        for (const auto &service : services)
+            applications[service.toString().toLatin1()] << application.key().toLatin1();
+    }
+    for (qsizetype i = 0; i < report.entries.size(); ++i) {
+        const AttentionEntry &entry = report.entries.at(i);
+        QSet<QByteArray> paths{entry.path, entry.blamedPath()};
+        for (const QByteArray &application : entry.isProblem() ? applications.value(entry.path) : QByteArrayList())
+            paths << application;
+        for (const QByteArray &path : std::as_const(paths))
+            report.byPath[path] << i;
+    }
+}
+
 } // namespace
 
 QByteArray AttentionEntry::blamedPath() const
@@ -60,8 +94,26 @@ QByteArray AttentionEntry::member() const
 
 const AttentionEntry *AttentionReport::worstOf(const QByteArray &path) const
 {
-    const qsizetype index = worstByPath.value(path, -1);
+    const qsizetype index = byPath.value(path).value(0, -1);
     return index < 0 ? nullptr : &entries.at(index);
+}
+
+QList<AttentionEntry> AttentionReport::entriesOf(const QByteArray &path) const
+{
+    QList<AttentionEntry> found;
+    const QList<qsizetype> indexes = byPath.value(path);
+    for (const qsizetype index : indexes)
+        found << entries.at(index);
+    return found;
+}
+
+qint64 AttentionReport::workingVersionOf(const QByteArray &application) const
+{
+    for (const AttentionEntry &entry : entriesOf(application)) {
+        if (const qint64 working = entry.timeIn(u"working_version"); working > 0 && entry.blamedPath() == application)
+            return working;
+    }
+    return 0;
 }
 
 QSet<QByteArray> AttentionReport::pathsOf(const QList<StatusType> &types) const
@@ -92,38 +144,34 @@ bool AttentionReport::coversResources() const
 
 std::optional<AttentionReport> parseAttentionReport(const QByteArray &json)
 {
-    constexpr qsizetype maxGaps = 100;
     const QJsonObject object = QJsonDocument::fromJson(json).object();
+    std::optional<AttentionReport> report = beginReport(object, u"entries");
+    if (!report)
+        return report;
     const QJsonArray entries = object["entries"_L1].toArray();
-    const QJsonArray gaps = object["incomplete"_L1].toArray();
-    if (!object["entries"_L1].isArray() || entries.size() > AttentionReport::maxEntries
-        || (gaps.isEmpty() && !object["complete"_L1].toBool()))
-        return std::nullopt;
-    AttentionReport report{.phase = AttentionReport::Phase::Read};
     for (const auto &value : entries)
-        report.entries << parseAttentionEntry(value.toObject());
-    for (qsizetype i = report.entries.size() - 1; i >= 0; --i) {
-        const AttentionEntry &entry = report.entries.at(i);
-        report.worstByPath.insert(entry.path, i);
-        if (const QJsonValue suspect = entry.details[u"application"]; suspect.isString())
-            report.worstByPath.insert(suspect.toString().toLatin1(), i);
-    }
-    for (qsizetype i = 0; i < std::min(gaps.size(), maxGaps); ++i)
-        report.gaps.append({gaps[i]["reason"_L1].toString().toLatin1(), gaps[i]["summary"_L1].toString()});
-    if (const QJsonValue instances = object["instances"_L1]; instances.isObject()) {
-        report.instances = {.version = parseTime(instances["version"_L1].toString().toLatin1()).value_or(0),
-                            .total = instances["total"_L1].toInt(),
-                            .current = instances["current"_L1].toInt(),
-                            .candidate = instances["candidate"_L1].toInt(),
-                            .refused = instances["refused"_L1].toInt()};
-    }
+        report->entries << parseAttentionEntry(value.toObject());
+    indexEntries(*report, object["used_in"_L1].toObject());
+    report->knowsUses = object.contains("used_in"_L1);
     const QJsonArray unhealthy = object["unhealthy"_L1].toArray();
     for (const auto &value : unhealthy) {
         const QJsonObject one = value.toObject();
-        report.unhealthy.append({one["host"_L1].toString().toLatin1(), one["detail"_L1].toString(),
-                                 parseTime(one["since"_L1].toString().toLatin1()).value_or(0),
-                                 parseTime(one["version"_L1].toString().toLatin1()).value_or(0)});
+        report->unhealthy.append({one["host"_L1].toString().toLatin1(), one["detail"_L1].toString(),
+                                  parseTime(one["since"_L1].toString().toLatin1()).value_or(0)});
     }
+    return report;
+}
+
+std::optional<AttentionReport> parseInstanceReport(const QByteArray &json, const QByteArray &application)
+{
+    const QJsonObject object = QJsonDocument::fromJson(json).object();
+    std::optional<AttentionReport> report = beginReport(object, u"instances");
+    if (!report)
+        return report;
+    const QJsonArray instances = object["instances"_L1].toArray();
+    for (const auto &value : instances)
+        report->instances << InstanceRow::parse(value.toObject(), application);
+    report->isDown = !object["down"_L1].toArray().isEmpty();
     return report;
 }
 

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "client/catalog/instancerow.h"
 #include "config/status/statustype.h"
 
 #include <QJsonObject>
@@ -45,7 +46,7 @@ struct AttentionEntry {
     bool operator==(const AttentionEntry &) const = default;
 };
 
-/// What the console knows of GET /status.
+/// What the console knows of GET /status, or of GET /instances for one application.
 struct AttentionReport {
     static constexpr int maxEntries = 10'000;
 
@@ -58,44 +59,46 @@ struct AttentionReport {
         QString summary; ///< In English.
     };
 
-    /// What the live instances of an application have done with its current version.
-    struct Instances {
-        qint64 version = 0;
-        int total = 0;
-        int current = 0;
-        int candidate = 0;
-        int refused = 0;
-    };
-
     /// An instance whose health check fails. It may have no host.
     struct Unhealthy {
         QByteArray host; ///< Its path.
         QString detail;
         qint64 since = 0;
-        qint64 version = 0; ///< The one that it runs, in the report of an application.
     };
 
     Phase phase = Phase::Unread;
     QString failure{}; ///< If the phase is Failed: why, as a sentence for the user.
     QList<AttentionEntry> entries{}; ///< The most severe first.
-    /// The index of the first entry of each path. An outage also counts for the application that it suspects.
-    QMap<QByteArray, qsizetype> worstByPath{};
+    /// The indexes of the entries of each path. The problems of a service also count for its applications.
+    QMap<QByteArray, QList<qsizetype>> byPath{};
+    bool knowsUses = false; ///< Compat(0.4.0): Such nodes name only the application whose change they suspect.
     QList<Gap> gaps{};
-    std::optional<Instances> instances{};
-    QList<Unhealthy> unhealthy{}; ///< Only in the report of one service or application.
+    QList<Unhealthy> unhealthy{}; ///< Only in the report of one service.
+    QList<InstanceRow> instances{}; ///< Only in the list of instances, like isDown.
+    bool isDown = false; ///< Instances should serve, but none does.
     bool lacksTokens = false; ///< The token may read all entries except those of other tokens. This is not a gap.
 
     /// Returns the most severe entry of a resource, or null.
     [[nodiscard]] const AttentionEntry *worstOf(const QByteArray &path) const;
+    [[nodiscard]] QList<AttentionEntry> entriesOf(const QByteArray &path) const; ///< The most severe first.
+    /// Returns the time of the version that an entry names as the last one that works, or 0.
+    [[nodiscard]] qint64 workingVersionOf(const QByteArray &application) const;
     /// Returns the paths that have an entry of one of these types.
     [[nodiscard]] QSet<QByteArray> pathsOf(const QList<StatusType> &types) const;
     /// Returns the entries without those that only repeat the outage that another entry explains.
     [[nodiscard]] QList<AttentionEntry> distinctEntries() const;
     /// Returns whether the report has all entries of applications and services.
     [[nodiscard]] bool coversResources() const;
+    /// Returns whether an application or a service without an entry has no problem.
+    [[nodiscard]] bool covers(const QByteArray &path) const
+    {
+        return coversResources() && (knowsUses || !path.startsWith("/app/"));
+    }
 };
 
 /// Parses the response to GET /status. Returns nothing if it is invalid.
 [[nodiscard]] std::optional<AttentionReport> parseAttentionReport(const QByteArray &json);
+/// Does the same for GET /instances. application: its path.
+[[nodiscard]] std::optional<AttentionReport> parseInstanceReport(const QByteArray &json, const QByteArray &application);
 
 } // namespace nesoi

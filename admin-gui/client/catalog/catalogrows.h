@@ -49,13 +49,7 @@ struct ApplicationUse {
     qint64 version = 0; ///< The version that the host uses: of the application or of a rollout. 0: none.
     qint64 refusedVersion = 0;
     RolloutHost refusal{}; ///< Without a path.
-    bool isLate = false; ///< It has missed the rollout of the stored version.
 
-    /// A host names only its last refusal, which may be that of a later candidate.
-    [[nodiscard]] bool refuses(qint64 stored) const
-    {
-        return refusedVersion == stored || (refusedVersion > stored && version < stored && !isLate);
-    }
     bool operator==(const ApplicationUse &) const = default;
 };
 

@@ -41,15 +41,13 @@ QList<ApplicationUse> parseUses(const QJsonObject &host)
 {
     const QJsonObject used = host.value(QLatin1StringView(host_attribute::used)).toObject();
     const QJsonObject refused = host.value(QLatin1StringView(host_attribute::refused)).toObject();
-    const QJsonObject late = host.value(QLatin1StringView(host_attribute::late)).toObject();
     QStringList paths = used.keys() + refused.keys();
     paths.removeDuplicates();
     QList<ApplicationUse> uses;
     for (const QString &key : std::as_const(paths)) {
         const QJsonObject refusal = refused.value(key).toObject();
         const ApplicationUse use{key.section(u'/', 2).toUtf8(), versionOfApplication(key, used.value(key)),
-                                 versionOfApplication(key, refusal.value("version"_L1)), parseHostFailure(refusal),
-                                 late.contains(key)};
+                                 versionOfApplication(key, refusal.value("version"_L1)), parseHostFailure(refusal)};
         if (use.version != 0 || use.refusedVersion != 0)
             uses.append(use);
     }

@@ -58,8 +58,9 @@ QList<AttentionProblem> groupEntries(const QList<AttentionEntry> &entries)
 
 } // namespace
 
-StatusWatch::StatusWatch(const ClusterClient &client)
+StatusWatch::StatusWatch(const ClusterClient &client, Route route)
     : m_client(client)
+    , m_route(route)
     , m_http(client.credentials())
 {
     m_nextRead.setSingleShot(true);
@@ -111,9 +112,11 @@ void StatusWatch::read()
 {
     if (!m_path || !m_client.isOnline())
         return;
-    ApiRequest request{.path = "/status", .ifNoneMatch = m_etag};
+    ApiRequest request{.path = m_route == Route::Status ? "/status" : "/instances", .ifNoneMatch = m_etag};
     request.query.append({"limit", QByteArray::number(AttentionReport::maxEntries)});
-    if (!m_path->isEmpty())
+    if (m_path->isEmpty())
+        request.query.append({"used_in", QByteArray("true")});
+    else
         request.query.append({"path", *m_path});
     m_request = m_http.send(m_client.state().node, request, this,
                             [this](const ApiResponse &response) { processResponse(response); },
@@ -130,7 +133,7 @@ void StatusWatch::processResponse(const ApiResponse &response)
         return;
     }
     if (!response.ok()) {
-        // Compat(0.2.0): such nodes do not have the route.
+        // Compat(0.4.0): such nodes have no list of instances, and those of 0.2.0 have no status.
         fail(response.status == 404 ? Phase::Unsupported : Phase::Failed, response.reason());
         return;
     }
@@ -146,8 +149,7 @@ void StatusWatch::processResponse(const ApiResponse &response)
         m_report = *std::move(report);
         m_problems = std::move(problems);
         for (const AttentionEntry &entry : std::as_const(m_ownEntries)) {
-            if (!m_report.worstOf(entry.path))
-                m_report.worstByPath.insert(entry.path, m_report.entries.size());
+            m_report.byPath[entry.path] << m_report.entries.size();
             m_report.entries << entry;
             m_problems.append({entry});
         }
@@ -155,11 +157,11 @@ void StatusWatch::processResponse(const ApiResponse &response)
             m_report.lacksTokens
                 = m_report.gaps.removeIf([](const auto &gap) { return gap.reason == "permissions"; }) > 0;
         // A long list is read less often, because it has megabytes and changes all the time.
-        m_nextRead.start(pause + std::chrono::milliseconds(m_report.entries.size() / 4));
+        m_nextRead.start(pause + std::chrono::milliseconds((m_report.entries.size() + m_report.instances.size()) / 4));
         Q_EMIT changed();
     };
-    const auto parse = [body = response.body] {
-        const std::optional<AttentionReport> report = parseAttentionReport(body);
+    const auto parse = [body = response.body, route = m_route, path = *m_path] {
+        const auto report = route == Route::Status ? parseAttentionReport(body) : parseInstanceReport(body, path);
         return std::pair(report, report ? groupEntries(report->entries) : QList<AttentionProblem>());
     };
     runInBackground(*this, parse, publish);

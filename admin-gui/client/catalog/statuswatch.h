@@ -25,7 +25,7 @@ struct AttentionProblem : AttentionEntry {
     [[nodiscard]] const AttentionEntry &cause() const { return causeIndex < 0 ? *this : others.at(causeIndex); }
 };
 
-/// Follows GET /status of the entry node with long polling.
+/// Follows GET /status or GET /instances of the entry node with long polling.
 ///
 /// Threads: one, with Qt's event loop. Responses are parsed in the background.
 class StatusWatch : public QObject
@@ -33,7 +33,10 @@ class StatusWatch : public QObject
     Q_OBJECT
 
 public:
-    explicit StatusWatch(const ClusterClient &client); ///< client: must outlive this object.
+    enum class Route : quint8 { Status, Instances };
+
+    /// client: must outlive this object.
+    explicit StatusWatch(const ClusterClient &client, Route route = Route::Status);
     /// Returns the watch of all entries, which all parts of the console share. The client owns it.
     [[nodiscard]] static StatusWatch &of(ClusterClient &client);
 
@@ -55,6 +58,7 @@ private:
     void fail(AttentionReport::Phase phase, const QString &reason);
 
     const ClusterClient &m_client;
+    const Route m_route;
     HttpClient m_http; ///< Has its own connections, so that no other request waits behind a long poll.
     std::optional<QByteArray> m_path;
     AttentionReport m_report;

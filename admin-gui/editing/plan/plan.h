@@ -185,6 +185,8 @@ void reportWarnings(const PlanTarget &target, const QStringList &warnings);
 /// The same for one change. If the status suspects its application of a problem, this also undoes later changes, and
 /// needs no instance to try it during an outage. If the status names an earlier version that works, it returns to that.
 [[nodiscard]] Plan undoPlan(const UndoableChange &change, const AttentionReport &status);
+/// Returns an application to the last version that works, which the status must name.
+[[nodiscard]] Plan workingVersionPlan(const ResourcePath &application, const AttentionReport &status);
 /// Brings back a version from the history, also of a deleted resource. version: its ETag.
 [[nodiscard]] Plan restorePlan(const ResourcePath &path, const QByteArray &version);
 /// Writes one text. seen: the version that the user has edited; without an ETag, the resource is created.

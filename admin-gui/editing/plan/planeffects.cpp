@@ -259,7 +259,7 @@ QStringList PlanEffects::patchWarnings(const PlanItem &item) const
 QString PlanEffects::refusedBaseText()
 {
     return tr("This change builds on a version that instances have refused. Unless it fixes the cause, it will fail "
-              "too. The tab “Status” leads back to the version that works.");
+              "too. The tab “Instances” leads back to the version that works.");
 }
 
 QStringList PlanEffects::warningsOf(const PlanItem &item) const

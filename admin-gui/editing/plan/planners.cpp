@@ -212,24 +212,31 @@ Plan undoPlan(const QList<UndoableChange> &changes)
 
 Plan undoPlan(const UndoableChange &change, const AttentionReport &status)
 {
+    const qint64 changedAt = parseRecordTag(change.etag).value_or(RecordVersion()).time.toMicroseconds();
+    if (const qint64 working = status.workingVersionOf(change.path.text()); working > 0 && working < changedAt)
+        return workingVersionPlan(change.path, status);
     Plan plan = undoPlan({change});
     const AttentionEntry *entry = status.worstOf(change.path.text());
-    const qint64 changedAt = parseRecordTag(change.etag).value_or(RecordVersion()).time.toMicroseconds();
-    for (const AttentionEntry &problem : status.entries) {
-        const qint64 working = problem.blamedPath() == change.path.text() ? problem.timeIn(u"working_version") : 0;
-        if (working > 0 && working < changedAt) {
-            plan.delivery.allowsUntested = entry && entry->isOutage();
-            plan.decide = [working](const PlanStep &step) { bringBackWorking(step, working); };
-            return plan;
-        }
-    }
     if (!entry || entry->service().isEmpty() || !change.existed || change.before.isEmpty())
         return plan;
     plan.delivery.allowsUntested = entry->isOutage();
+    if (entry->blamedPath() != change.path.text())
+        return plan;
     plan.decide = [change](const PlanStep &step) {
         if (!isSameEtag(step.now().etag, change.etag))
             step.warn(Planners::tr("This also undoes later changes. Clear the boxes of those that should stay."));
         bringBack(step, change.before);
+    };
+    return plan;
+}
+
+Plan workingVersionPlan(const ResourcePath &application, const AttentionReport &status)
+{
+    Plan plan = restorePlan(application, {});
+    plan.isUndo = true;
+    plan.delivery.allowsUntested = status.worstOf(application.text())->isOutage();
+    plan.decide = [working = status.workingVersionOf(application.text())](const PlanStep &step) {
+        bringBackWorking(step, working);
     };
     return plan;
 }

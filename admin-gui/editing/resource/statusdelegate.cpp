@@ -12,6 +12,8 @@
 #include <QAbstractItemView>
 #include <QPainter>
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -49,7 +51,7 @@ void StatusDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelI
     option->decorationSize = QSize(16, 16);
     if (const AttentionEntry *entry = entryAt(index))
         option->icon = StatusLook::of(*entry).icon;
-    else if (m_status.report().coversResources())
+    else if (m_status.report().covers(index.data(TableModel::PathRole).toByteArray()))
         option->icon = symbol(u"good"_s, Theme::current().good);
     else
         option->icon = symbol(u"idle"_s, Theme::current().mutedText);
@@ -58,17 +60,30 @@ void StatusDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelI
 void StatusDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     EditedDelegate::paint(painter, option, index);
-    const AttentionEntry *entry = index.column() == 0 ? entryAt(index) : nullptr;
-    if (!entry)
+    if (index.column() != 0)
         return;
-    const QString label = StatusTexts::describe(*entry).label;
-    const QRect room = option.rect.adjusted(sizeHint(option, index).width(), 0, 0, 0);
-    if (option.fontMetrics.horizontalAdvance(label) > room.width())
-        return;
+    QList<AttentionEntry> entries = m_status.report().entriesOf(index.data(TableModel::PathRole).toByteArray());
+    std::ranges::stable_partition(entries, [](const AttentionEntry &entry) {
+        return entry.severity == AttentionEntry::Severity::Critical || entry.type == StatusType::RolloutWaiting;
+    });
     const bool isSelected = option.state.testFlag(QStyle::State_Selected);
+    QRect room = option.rect.adjusted(entries.isEmpty() ? 0 : sizeHint(option, index).width(), 0, 0, 0);
+    bool hasHealth = false; // One label says enough about services.
     painter->save();
-    painter->setPen(isSelected ? Theme::current().onSelection : StatusLook::of(*entry).colour);
-    painter->drawText(QStyle::visualRect(option.direction, option.rect, room), Qt::AlignVCenter | Qt::AlignLeft, label);
+    for (const AttentionEntry &entry : std::as_const(entries)) {
+        const QString label = StatusTexts::describe(entry).label;
+        const bool isOfService = !entry.service().isEmpty();
+        if (label.isEmpty() || (isOfService && hasHealth))
+            continue;
+        hasHealth |= isOfService;
+        const int width = option.fontMetrics.horizontalAdvance(label);
+        if (width > room.width())
+            break;
+        painter->setPen(isSelected ? Theme::current().onSelection : StatusLook::of(entry).colour);
+        painter->drawText(QStyle::visualRect(option.direction, option.rect, room), Qt::AlignVCenter | Qt::AlignLeft,
+                          label);
+        room.setLeft(room.left() + width + option.fontMetrics.averageCharWidth());
+    }
     painter->restore();
 }
 

@@ -23,8 +23,8 @@ struct StatusLook {
     [[nodiscard]] static StatusLook of(const AttentionEntry &entry);
 };
 
-/// Also shows the state of each application or service beside its name: with an icon, and with a label if there is
-/// room.
+/// Also shows the state of each application or service beside its name: with an icon, and with as many labels as
+/// fit.
 class StatusDelegate : public EditedDelegate
 {
 public:

@@ -16,8 +16,8 @@
 #include "pages/applications/compareaction.h"
 #include "pages/applications/instancemodel.h"
 #include "pages/applications/instancesline.h"
+#include "pages/applications/instancestab.h"
 #include "pages/applications/rolloutview.h"
-#include "pages/applications/statusview.h"
 #include "resource/canonicaljson.h"
 #include "schema/proposal.h"
 #include "shell/language/keeptranslated.h"
@@ -70,10 +70,10 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     auto *watch = new RolloutWatch(m_context.client, &editor);
     connect(&editor, &ResourceEditor::pathChanged, watch, [watch, &editor] { watch->follow(editor.path()); });
     auto *instances = new InstanceModel(m_context, editor, *watch);
-    new InstancesLine(m_context, editor, *instances);
+    new InstancesLine(editor, *instances);
     QWidget *schemaTab = editor.addSchemaTab(proposedSchemaText);
-    m_rollout = new RolloutView(m_context, editor, *watch, *instances);
-    m_status = new StatusView(m_context, editor, *instances);
+    m_rollout = new RolloutView(m_context, editor, *watch);
+    m_instances = new InstancesTab(m_context, editor, *instances, *m_rollout);
     connect(&m_rollout->watch(), &RolloutWatch::changed, this, [this, &editor, schemaTab] {
         // Compat(0.1.0): a node without rollouts has no schemas either.
         if (const auto status = m_rollout->watch().reading().status; status != RolloutWatch::Status::Unread)
@@ -117,9 +117,9 @@ void ApplicationsPage::select(const QString &selection)
         return;
     m_browser->show(*path);
     if (const QString tab = selection.section(u'/', 3); tab == "rollout"_L1)
-        m_browser->editor().showTab(m_rollout);
+        m_browser->editor().showTab(m_instances);
     else if (tab == "status"_L1)
-        m_browser->editor().showTab(m_status);
+        m_instances->showProblem();
 }
 
 void ApplicationsPage::create()

@@ -10,11 +10,11 @@
 namespace nesoi
 {
 
+class InstancesTab;
 class ResourceBrowser;
 class RolloutView;
-class StatusView;
 
-/// Lists all applications and shows the configuration, the schema, the rollout and the status of the selected one.
+/// Lists all applications and shows the configuration, the schema and the instances of the selected one.
 class ApplicationsPage : public QWidget
 {
     Q_OBJECT
@@ -24,7 +24,8 @@ public:
     explicit ApplicationsPage(PageContext context, QWidget *parent = nullptr);
     ~ApplicationsPage() override;
 
-    /// selection: the path of an application, which "/rollout" or "/status" may follow.
+    /// selection: the path of an application, which "/rollout" or "/status" may follow. Both open the tab "Instances",
+    /// and the second one also the difference from the version that works.
     void select(const QString &selection);
     void create();
 
@@ -42,7 +43,7 @@ private:
     QAction *m_deleteSchema;
     QAction *m_compare;
     RolloutView *m_rollout = nullptr;
-    StatusView *m_status = nullptr;
+    InstancesTab *m_instances = nullptr;
 };
 
 } // namespace nesoi

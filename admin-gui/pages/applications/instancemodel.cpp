@@ -3,12 +3,12 @@
 
 #include "pages/applications/instancemodel.h"
 
-#include "client/catalog/catalog.h"
+#include "client/catalog/policywatch.h"
 #include "config/formats/format.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
+#include "config/rollout/rolloutwaves.h"
 #include "config/text/names.h"
-#include "editing/plan/planeffects.h"
 #include "editing/resource/resourceeditor.h"
 #include "models/hostmodel.h"
 #include "pages/applications/rolloutwatch.h"
@@ -22,120 +22,93 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
+namespace
+{
+
+QIcon instanceIcon(const InstanceRow &row)
+{
+    const Theme theme = Theme::current();
+    if (!row.state || !row.counts())
+        return symbol(u"idle"_s, theme.mutedText);
+    if (row.state == InstanceState::Starting || row.state == InstanceState::Restarting)
+        return symbol(u"retry"_s, theme.info);
+    if (!row.serves())
+        return symbol(u"error"_s, theme.bad);
+    return row.hasConditions ? symbol(u"warning"_s, theme.warning) : symbol(u"good"_s, theme.good);
+}
+
+} // namespace
+
 InstanceModel::InstanceModel(const PageContext &context, ResourceEditor &editor, const RolloutWatch &rollout)
     : RowModel(&editor)
-    , m_context(context)
+    , m_policies(PolicyWatch::of(context.client))
     , m_rollout(rollout)
-    , m_status(context.client)
+    , m_watch(context.client, StatusWatch::Route::Instances)
 {
     addColumns();
     connect(&editor, &ResourceEditor::pathChanged, this, [this, &editor] {
-        const std::optional<ResourcePath> &path = editor.path();
-        m_application = path ? path->name().toByteArray() : QByteArray();
+        m_path = editor.path() ? editor.path()->text() : QByteArray();
         m_document = {};
-        m_status.follow(path ? std::optional(path->text()) : std::nullopt);
+        m_watch.follow(editor.path() ? std::optional(m_path) : std::nullopt);
     });
     connect(&editor, &ResourceEditor::read, this, [this](const ResourceSnapshot &now) {
         m_document = now.text.contains("\"for\"") ? parseJsonOrNull(asStd(now.text)) : ConfigValue();
         refresh();
     });
-    connect(&m_status, &StatusWatch::changed, this, &InstanceModel::refresh);
-    // Hosts can change thousands of times a second, so the model looks at them only as often as the client polls.
-    connect(&context.client, &ClusterClient::statusRead, this, [this, &editor] {
-        if (editor.isVisible())
-            refresh();
-    });
+    connect(&m_watch, &StatusWatch::changed, this, &InstanceModel::refresh);
+    connect(&m_policies, &PolicyWatch::changed, this, &InstanceModel::refresh);
+    connect(&rollout, &RolloutWatch::changed, this, &InstanceModel::refresh);
 }
 
 void InstanceModel::addColumns()
 {
     using Row = InstanceRow;
+    //: Title of a column: a data centre, for example.
+    addColumn({.title = QT_TR_NOOP("Site"), .text = &Row::site, .toolTip = [](const Row &row) {
+                   return QString::fromUtf8(row.labels.join(", "));
+               }});
     addColumn({QT_TR_NOOP("Instance"), &Row::name});
+    addColumn({.title = QT_TR_NOOP("State"), .text = stateText, .toolTip = [](const Row &row) {
+                   //: %1: date and time.
+                   return tr("Since %1").arg(timeText(row.since));
+               }});
     //: Title of a column: the version of a configuration that an instance runs.
-    addColumn({.title = QT_TR_NOOP("Version"),
-               .text = [this](const Row &row) { return versionText(row.use); },
-               .toolTip = [](const Row &row) { return timeText(row.use.version); }});
-    addColumn({QT_TR_NOOP("Labels"), [](const Row &row) { return QString::fromUtf8(row.labels.join(", ")); }});
+    addColumn({.title = QT_TR_NOOP("Version"), .text = versionText, .toolTip = [](const Row &row) {
+                   return timeText(row.version);
+               }});
     //: Title of a column: the entries of the field “for” that apply to an instance.
     addColumn({QT_TR_NOOP("Patches"), [this](const Row &row) { return patchesText(row); }});
-    addColumn({QT_TR_NOOP("State"), stateText});
+    //: Title of a column: why an instance has its state or its version.
+    addColumn({QT_TR_NOOP("Reason"), reasonText});
 }
 
+/// Only waves say which labels are sites. Without them, the first label of an instance stands for its site.
 void InstanceModel::refresh()
 {
-    Rows found;
-    if (!m_application.isEmpty()) {
-        found = registeredInstances();
-        addAbsentInstances(found);
-    }
-    for (auto row = found.begin(); row != found.end(); ++row)
-        row->name = QString::fromLatin1(row.key().mid(qsizetype(qstrlen("/srv/"))));
-    QList<InstanceRow> sorted = found.values();
-    std::ranges::stable_sort(sorted, {}, &InstanceRow::state);
-    m_rows.replace(0, m_rows.size(), std::move(sorted));
-    if (rowCount() > 0) // These columns also depend on the stored version.
-        Q_EMIT dataChanged(index(0, Version), index(rowCount() - 1, Patches));
+    const std::optional<Rollout> &rollout = m_rollout.reading().rollout;
+    const Policy *policy = m_policies.find(m_path);
+    WaveLabels waves = WaveLabels::parse(rollout ? rollout->waves.labels : std::string());
+    if (waves.entries.empty() && policy)
+        waves = WaveLabels::parse(asStd(policy->waves));
+    QList<InstanceRow> fresh = report().instances;
+    for (InstanceRow &row : fresh)
+        row.site = waves.entries.empty() ? QString::fromUtf8(row.labels.value(0))
+                                         : QString::fromStdString(waves.siteOf(row.labels).label);
+    std::ranges::sort(fresh, {}, &InstanceRow::key);
+    m_rows.replace(0, m_rows.size(), std::move(fresh));
+    if (rowCount() > 0) // Sites also depend on the row above, and patches on the application.
+        Q_EMIT dataChanged(index(0, Site), index(rowCount() - 1, Patches));
     Q_EMIT changed();
 }
 
-InstanceModel::Rows InstanceModel::registeredInstances() const
+int InstanceModel::count(const std::function<bool(const InstanceRow &)> &condition) const
 {
-    using enum InstanceRow::State;
-    const qint64 stored = storedVersion();
-    Rows rows;
-    for (const HostRow &host : m_context.catalog.hosts().rows()) {
-        const ApplicationUse *use = host.useOf(m_application);
-        if (!use)
-            continue;
-        InstanceRow row{.state = host.isAlive ? Healthy : Expired,
-                        .use = *use,
-                        .labels = host.labels,
-                        .hasHost = true,
-                        .isHeld = host.isHeld};
-        if (host.isOutOfService)
-            row.state = OutOfService;
-        else if (host.isAlive && use->version < stored)
-            row.state = use->refuses(stored) ? Refusing : Outdated;
-        rows.insert(host.path().text(), row);
-    }
-    return rows;
+    return int(std::ranges::count_if(rows(), [&](const InstanceRow &row) { return row.counts() && condition(row); }));
 }
 
-void InstanceModel::addAbsentInstances(Rows &rows) const
+int InstanceModel::count(VersionStatus status) const
 {
-    const RolloutWatch::Reading &reading = m_rollout.reading();
-    if (reading.isRunning() && m_context.catalog.progress().isComplete) {
-        const QSet<QByteArray> leftOut = hostsLeftOut(*reading.rollout);
-        for (const std::vector<ResourcePath> &step : reading.rollout->steps) {
-            for (const ResourcePath &host : step) {
-                if (!rows.contains(host.text()) && !leftOut.contains(host.text())
-                    && m_context.client.readable(host.text()) == Readable::All)
-                    rows.insert(host.text(), {});
-            }
-        }
-    }
-    for (const auto &report : status().unhealthy) {
-        InstanceRow &row = rows[report.host];
-        row.state = InstanceRow::State::Unhealthy;
-        row.use.version = report.version;
-        row.detail = report.detail;
-    }
-}
-
-int InstanceModel::count(InstanceRow::State state) const
-{
-    return int(std::ranges::count(rows(), state, &InstanceRow::state));
-}
-
-qint64 InstanceModel::storedVersion() const
-{
-    const qsizetype row = m_context.catalog.applications().find(m_application);
-    return row < 0 ? 0 : m_context.catalog.applications().at(row).updatedAt;
-}
-
-bool InstanceModel::mayReadAllHosts() const
-{
-    return m_context.client.readable("/srv") == Readable::All;
+    return count([status](const InstanceRow &row) { return row.status == status; });
 }
 
 bool InstanceModel::hasPatches() const
@@ -143,67 +116,60 @@ bool InstanceModel::hasPatches() const
     return !patchesOf(m_document).children.empty();
 }
 
-QString InstanceModel::failuresWith(qint64 version) const
-{
-    QStringList lines;
-    for (const InstanceRow &row : rows()) {
-        if (row.state == InstanceRow::State::Unhealthy && row.use.version == version)
-            lines << row.name + u": "_s + stateText(row);
-    }
-    return joinFirst(lines, u"\n"_s, 3);
-}
-
 QVariant InstanceModel::data(const QModelIndex &index, int role) const
 {
-    using enum InstanceRow::State;
-    if (role != Qt::DecorationRole || index.column() != Name)
-        return RowModel::data(index, role);
-    const Theme theme = Theme::current();
-    const InstanceRow::State state = at(index.row()).state;
-    if (state == Unhealthy || state == Expired)
-        return symbol(u"offline"_s, theme.bad);
-    return state == Healthy ? symbol(u"good"_s, theme.good) : symbol(u"warning"_s, theme.warning);
+    if (!index.isValid())
+        return {};
+    const InstanceRow &row = at(index.row());
+    if (index.column() == Site && role == Qt::AccessibleTextRole)
+        return row.site;
+    if (index.column() == Site && role == Qt::DisplayRole && index.row() > 0 && at(index.row() - 1).site == row.site)
+        return QString();
+    if (index.column() == Name && role == Qt::DecorationRole)
+        return instanceIcon(row);
+    if (index.column() == Version && role == Qt::ForegroundRole && !row.hasStoredVersion())
+        return row.status == VersionStatus::Candidate ? Theme::current().info : Theme::current().warning;
+    return RowModel::data(index, role);
 }
 
 QString InstanceModel::stateText(const InstanceRow &row)
 {
-    using enum InstanceRow::State;
-    switch (row.state) {
-    case Unhealthy:
-        //: State of an instance. %1: English text that says why, such as "HTTP status 500".
-        return tr("health check failing (%1)").arg(row.detail);
-    case Missing:
-        //: State of an instance during a rollout.
-        return tr("not registered, may be restarting");
-    case Refusing:
-        //: State of an instance. %1: a sentence that says why.
-        return tr("refused the current version: %1").arg(instanceFailureText(row.use.refusal));
-    case Expired:
-        return row.isHeld ? HostModel::tr("held by the floor") : HostModel::tr("expired");
-    case OutOfService:
-        return HostModel::tr("out of service");
-    case Outdated:
-    case Healthy:
-        break;
-    }
-    return HostModel::tr("alive");
+    const std::array<QString, instanceStateNames.size()> texts{
+        //: State of an instance: it has no configuration yet.
+        tr("waiting"), tr("starting"),
+        //: State of an instance: it is healthy, and gets requests.
+        tr("serving"), tr("unhealthy"), tr("restarting"), tr("crashed"), tr("stopped"),
+        //: State of an instance: its heartbeats have stopped.
+        tr("silent"), tr("token refused"), HostModel::tr("out of service")};
+    return row.state ? texts.at(size_t(*row.state)) : tr("unknown");
 }
 
-QString InstanceModel::versionText(const ApplicationUse &use) const
+QString InstanceModel::versionText(const InstanceRow &row)
 {
-    const qint64 stored = storedVersion();
-    QString name = versionNameText(use.version);
-    if (use.version == 0 || stored == 0)
-        return name;
-    if (use.version < stored)
-        return u"%1 (%2)"_s.arg(HostModel::tr("old"), name);
-    return u"%1 (%2)"_s.arg(use.version == stored ? HostModel::tr("current") : HostModel::tr("trying"), name);
+    //: These are about the version of a configuration that an instance runs. %1: its name, such as 3f9c2ab.
+    const std::array<QString, versionStatusNames.size()> texts{
+        tr("stored (%1)"), tr("unconfirmed (%1)"), tr("trying (%1)"), tr("old (%1)"), tr("old (%1)"), u"%1"_s};
+    if (row.version == 0)
+        //: The version of an instance that has no configuration.
+        return tr("none");
+    return (row.status ? texts.at(size_t(*row.status)) : u"%1"_s).arg(versionNameText(row.version));
+}
+
+QString InstanceModel::reasonText(const InstanceRow &row)
+{
+    QStringList sentences = row.reasons;
+    if (row.status == VersionStatus::Refused && !row.refusal.cause.name().empty())
+        //: About an instance. %1: a sentence that says why.
+        sentences << tr("Refused the stored version. %1").arg(instanceFailureText(row.refusal));
+    else if (row.status == VersionStatus::Unconfirmed)
+        sentences << tr("Its file is current, but its program was not restarted or signalled.");
+    if (!row.isTrusted)
+        sentences << tr("Its token may not read the application.");
+    return sentences.join(u' ');
 }
 
 QString InstanceModel::patchesText(const InstanceRow &row) const
 {
-    if (!row.hasHost)
-        return tr("(not known)");
     QStringList names;
     for (const ConfigValue &patch :
          findPatches(m_document, patchNames(row.labels, row.name.section(u'/', 1).toStdString())))

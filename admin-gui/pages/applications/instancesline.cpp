@@ -3,87 +3,74 @@
 
 #include "pages/applications/instancesline.h"
 
-#include "client/catalog/catalog.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceheader.h"
-#include "models/statustexts.h"
 #include "pages/applications/instancemodel.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
+#include "shell/look/controls.h"
 #include "shell/look/label.h"
-
-#include <QLocale>
-
-#include <algorithm>
 
 namespace nesoi
 {
 
-InstancesLine::InstancesLine(const PageContext &context, ResourceEditor &editor, const InstanceModel &instances)
+InstancesLine::InstancesLine(ResourceEditor &editor, const InstanceModel &instances)
     : QWidget(&editor)
     , m_instances(instances)
-    , m_plain(new Label(Label::Rank::Hint, this))
-    , m_warning(new Label(Label::Rank::Warning, this))
+    , m_health(named("health", new Label(Label::Rank::Hint, this)))
+    , m_versions(named("runningVersions", new Label(Label::Rank::Hint, this)))
 {
-    boxColumn(0, {m_plain, m_warning}, this);
+    m_health->setWordWrap(false);
+    boxRow(18, {m_health, {m_versions, 1}}, this);
     editor.findChild<ResourceHeader *>()->layout()->addWidget(this);
     connect(&instances, &InstanceModel::changed, this, &InstancesLine::refresh);
-    connect(&context.catalog, &Catalog::changed, this, [this, &editor](const ChangeEvent &event) {
-        if (event.path == editor.path())
-            refresh();
-    });
-    const StatusWatch &all = StatusWatch::of(context.client);
-    connect(&all, &StatusWatch::changed, this,
-            [this, &all] { setVisible(all.report().phase != AttentionReport::Phase::Unsupported); });
     keepTranslated(*this, [this] { refresh(); });
 }
 
 void InstancesLine::refresh()
 {
-    const AttentionReport &report = m_instances.status();
-    QString text = StatusTexts::caveat(report);
-    bool warns = false;
-    if (report.phase == AttentionReport::Phase::Read && report.instances) {
-        // The status may lag behind a write. Its numbers are then about the version before.
-        const bool isCurrent = m_instances.storedVersion() <= report.instances->version;
-        text = isCurrent ? countsText(*report.instances) : StatusTexts::caveat({});
-        warns = isCurrent && (report.instances->refused > 0 || !report.unhealthy.isEmpty());
+    const AttentionReport &report = m_instances.report();
+    const bool isRead = report.phase == AttentionReport::Phase::Read;
+    if (isRead && m_instances.total() > 0) {
+        showHealth();
+        showVersions();
+        return;
     }
-    (warns ? m_warning : m_plain)->setText(text);
-    m_plain->setVisible(!warns);
-    m_warning->setVisible(warns);
+    m_health->setRank(Label::Rank::Hint);
+    m_health->setText(isRead && report.gaps.isEmpty() ? tr("No instance is in service")
+                                                      : tr("Health and running version unknown"));
+    m_versions->clear();
 }
 
-QString InstancesLine::countsText(const AttentionReport::Instances &instances) const
+void InstancesLine::showHealth()
 {
-    const bool isComplete = m_instances.status().coversResources();
-    const QString caveat = StatusTexts::caveat(m_instances.status());
-    // The node counts only the live instances.
-    const int unhealthy = m_instances.count(InstanceRow::State::Unhealthy);
-    const int total = std::max(instances.total + unhealthy,
-                               m_instances.rowCount() - m_instances.count(InstanceRow::State::OutOfService));
-    if (total == 0)
-        return isComplete ? tr("No live instance uses this application.") : caveat;
-    if (instances.total == 0 && unhealthy > 0 && isComplete)
-        return tr("0 of %Ln instance(s) healthy", nullptr, total);
-    QString text = tr("Saved version: %1 of %2 instances use it")
-                       .arg(QLocale().toString(instances.current), QLocale().toString(total));
-    if (unhealthy > 0)
-        //: %1: such as "Saved version: 2 of 3 instances use it".
-        text = tr("%1, %Ln unhealthy", nullptr, unhealthy).arg(text);
-    if (const int expired = m_instances.count(InstanceRow::State::Expired); expired > 0)
-        //: %1: such as "Saved version: 2 of 3 instances use it".
-        text = tr("%1, %Ln expired", nullptr, expired).arg(text);
-    if (instances.refused > 0)
-        //: %1: such as "Saved version: 0 of 1 instances use it".
-        text = tr("%1, %Ln refused", nullptr, instances.refused).arg(text);
-    if (instances.candidate > 0)
-        //: %1: such as "Saved version: 2 of 3 instances use it".
-        text = tr("%1, %Ln in a rollout", nullptr, instances.candidate).arg(text);
-    if (!m_instances.mayReadAllHosts())
-        //: %1: such as "Saved version: 2 of 3 instances use it".
-        text = tr("%1 (your token may not see all unhealthy ones)").arg(text);
-    return isComplete ? text : QString(text + QStringLiteral(" · ") + caveat);
+    const int healthy = m_instances.count(&InstanceRow::serves);
+    const QString text = tr("%L1 of %Ln instance(s) healthy", nullptr, m_instances.total()).arg(healthy);
+    //: %1: such as "2 of 3 instances healthy".
+    m_health->setText(m_instances.report().gaps.isEmpty() ? text : tr("%1, as far as known").arg(text));
+    if (m_instances.report().isDown)
+        m_health->setRank(Label::Rank::Problem);
+    else
+        m_health->setRank(healthy < m_instances.total() ? Label::Rank::Warning : Label::Rank::Hint);
+}
+
+void InstancesLine::showVersions()
+{
+    const int stored = m_instances.count(&InstanceRow::hasStoredVersion);
+    const int trying = m_instances.count(VersionStatus::Candidate);
+    //: %1 and %2: numbers of instances.
+    QString text = tr("Stored version on %L1 of %L2").arg(stored).arg(m_instances.total());
+    if (const int unconfirmed = m_instances.count(VersionStatus::Unconfirmed); unconfirmed > 0)
+        //: %1: such as "Stored version on 2 of 3".
+        text = tr("%1, %Ln unconfirmed", nullptr, unconfirmed).arg(text);
+    if (const int refused = m_instances.count(VersionStatus::Refused); refused > 0)
+        //: %1: such as "Stored version on 2 of 3".
+        text = tr("%1, %Ln refused", nullptr, refused).arg(text);
+    if (trying > 0)
+        //: %1: such as "Stored version on 2 of 3".
+        text = tr("%1, %Ln in a rollout", nullptr, trying).arg(text);
+    m_versions->setText(text);
+    m_versions->setRank(stored + trying < m_instances.total() ? Label::Rank::Warning : Label::Rank::Hint);
 }
 
 } // namespace nesoi

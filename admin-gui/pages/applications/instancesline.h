@@ -3,8 +3,6 @@
 
 #pragma once
 
-#include "client/catalog/attentionreport.h"
-
 #include <QWidget>
 
 namespace nesoi
@@ -12,25 +10,25 @@ namespace nesoi
 
 class InstanceModel;
 class Label;
-struct PageContext;
 class ResourceEditor;
 
-/// Says how many instances use the current version of the open application, and how many have a problem.
+/// Says whether the instances of the open application are healthy, and whether they run its stored version.
 class InstancesLine : public QWidget
 {
     Q_OBJECT
 
 public:
     /// instances must outlive this widget. It adds itself to the header of the editor.
-    InstancesLine(const PageContext &context, ResourceEditor &editor, const InstanceModel &instances);
+    InstancesLine(ResourceEditor &editor, const InstanceModel &instances);
 
 private:
     void refresh();
-    [[nodiscard]] QString countsText(const AttentionReport::Instances &instances) const;
+    void showHealth();
+    void showVersions();
 
     const InstanceModel &m_instances;
-    Label *m_plain;
-    Label *m_warning; ///< Replaces m_plain if an instance is unhealthy or has refused the version.
+    Label *m_health;
+    Label *m_versions;
 };
 
 } // namespace nesoi

@@ -198,7 +198,7 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
 {
     using enum RolloutWatch::Status;
     if (reading.status == Unread)
-        return {RolloutView::tr("Reading the rollout…")};
+        return {};
     if (reading.status == Unsupported) // Compat(0.1.0): such nodes have neither.
         return {.state = RolloutView::tr("This node is too old for rollouts and schemas"),
                 .details = {RolloutView::tr("Upgrade all nodes to use them.")}};
@@ -209,10 +209,7 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
     if (reading.proposal)
         return proposalTexts(*reading.proposal, reading.policy.value_or(Policy()));
     if (!reading.rollout)
-        return {.state = RolloutView::tr("No rollout yet"),
-                .details
-                = {RolloutView::tr("To try a change on a few instances first, edit the configuration and choose "
-                                   "“Roll Out…” instead of “Save…”.")}};
+        return {};
     const Rollout &rollout = *reading.rollout;
     RolloutTexts texts = rolloutStateTexts(rollout, hosts);
     //: About a rollout. %1: name of a token, or an address; %2: date and time.

@@ -14,9 +14,9 @@
 namespace nesoi
 {
 
-/// What the tab "Rollout" says.
+/// What a RolloutView says.
 struct RolloutTexts {
-    QString state; ///< A heading, such as "Promoted".
+    QString state{}; ///< A heading, such as "Promoted". Empty: there is nothing to say.
     QString failure{}; ///< Why it was rolled back, has not started, or could not be read.
     QStringList details{}; ///< What happens, who has started it and why, and the skipped hosts.
     QStringList risks{}; ///< What makes it less safe than usual.

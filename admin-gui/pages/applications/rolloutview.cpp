@@ -10,9 +10,7 @@
 #include "editing/form/documenteditor.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/rightsnotice.h"
-#include "editor/diffview.h"
 #include "editor/jsoneditor.h"
-#include "pages/applications/instancemodel.h"
 #include "pages/applications/proposalreview.h"
 #include "pages/applications/rolloutmetrics.h"
 #include "pages/applications/rolloutsteps.h"
@@ -24,8 +22,6 @@
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
-#include "shell/look/symbol.h"
-#include "shell/look/theme.h"
 #include "store/entitytag.h"
 
 #include <QAction>
@@ -39,12 +35,10 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-RolloutView::RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch,
-                         const InstanceModel &instances)
+RolloutView::RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch)
     : m_context(context)
     , m_editor(editor)
     , m_watch(watch)
-    , m_instances(instances)
     , m_start(named("applications.rollOut", new QAction(this)))
     , m_startButton(addButton("rollOut", [this] { m_editor.rollOut(); }))
     , m_state(named("rolloutState", new Label(Label::Rank::Heading, this)))
@@ -62,7 +56,6 @@ RolloutView::RolloutView(PageContext &context, ResourceEditor &editor, RolloutWa
     , m_details(named("rolloutDetails", new Label(Label::Rank::Body, this)))
     , m_metrics(new RolloutMetrics(this))
     , m_hints(new BannerStack(this))
-    , m_change(new DiffView(this))
 {
     createLayout();
     connectSignals();
@@ -85,20 +78,12 @@ void RolloutView::createLayout()
     // "Promote" appears right after an approval, so it must not be in the place of "Approve".
     QBoxLayout *details = boxRow(8, {{m_details, 1}});
     details->addWidget(m_promote, 0, Qt::AlignTop);
-    QLayout *middle = boxRow(16, {{boxColumn(8, {m_steps, details}), 1}, {m_metrics, 1}});
-    boxColumn(8, {top, m_obstacle, m_failure, middle, m_risks, {m_change, 1}}, this)->setContentsMargins(0, 10, 0, 0);
-    QSizePolicy keepsRoom = m_change->sizePolicy();
-    keepsRoom.setRetainSizeWhenHidden(true);
-    m_change->setSizePolicy(keepsRoom);
+    QLayout *middle = boxRow(16, {{boxColumn(4, {m_steps, details}), 1}, {m_metrics, 1}});
+    boxColumn(4, {top, m_obstacle, m_failure, middle, m_risks}, this);
     m_editor.addButton(m_startButton);
     m_editor.views().addConfiguration();
     m_hints->setContentsMargins(0, 8, 0, 8);
     static_cast<QBoxLayout *>(m_editor.views().configuration()->layout())->insertWidget(0, m_hints);
-    m_editor.views().addPage(this, [this] {
-        const bool isActive = m_watch.reading().isRunning() || m_watch.reading().isWaiting();
-        //: Title of a tab: giving a change to the instances of an application, step by step.
-        return tr("Rollout") + (isActive ? u" ●"_s : QString());
-    });
 }
 
 void RolloutView::connectSignals()
@@ -106,12 +91,11 @@ void RolloutView::connectSignals()
     connect(m_start, &QAction::triggered, &m_editor, &ResourceEditor::rollOut);
     connect(&m_editor, &ResourceEditor::policyChanged, m_startButton, &QWidget::setHidden); // "Propose" does the same.
     connect(&m_editor, &ResourceEditor::rolloutStarted, this, [this] {
-        m_editor.showTab(this);
+        Q_EMIT wanted();
         m_watch.poll();
     });
     connect(&m_watch, &RolloutWatch::changed, this, &RolloutView::showState);
-    connect(&m_editor, &ResourceEditor::pathChanged, this, &RolloutView::showApplication);
-    connect(&m_editor, &ResourceEditor::schemaChanged, this, &RolloutView::showChange);
+    connect(&m_editor, &ResourceEditor::pathChanged, this, [this] { m_now = {}; });
     connect(&m_editor, &ResourceEditor::editedChanged, this, &RolloutView::enableActions);
     connect(&m_editor, &ResourceEditor::read, this, [this](const ResourceSnapshot &now) {
         m_now = now;
@@ -142,45 +126,32 @@ void RolloutView::retranslate()
     showState();
 }
 
-void RolloutView::showApplication()
-{
-    m_now = {};
-    if (!std::exchange(m_shownChange, {}).isEmpty())
-        m_change->setDocuments(ResourcePath::applications(), {}, {});
-}
-
 void RolloutView::showState()
 {
     const RolloutWatch::Reading &reading = m_watch.reading();
-    RolloutTexts texts = rolloutTexts(reading, m_context.catalog.hosts());
+    const RolloutTexts texts = rolloutTexts(reading, m_context.catalog.hosts());
     const bool hasChange = reading.rollout || reading.proposal;
     const bool isOnPresentVersion = hasChange
         && isSameEtag(m_now.etag, entityTag(reading.rollout ? reading.rollout->base : reading.proposal->base));
-    if (reading.isRunning())
-        texts.failure = m_instances.failuresWith(reading.rollout->startedAt);
-    else if (hasChange && !isOnPresentVersion && !m_now.text.isNull() && m_now.text != reading.candidate)
-        texts.risks << tr("The application has changed since. The tab “Status” shows its latest change.");
-    const bool warns = isOnPresentVersion && !texts.failure.isEmpty();
-    m_editor.views().setTabIcon(m_editor.views().indexOf(this),
-                                warns ? symbol(u"warning"_s, Theme::current().warning) : QIcon());
-    m_change->setVisible(hasChange);
+    const bool isActive = reading.isRunning() || reading.isWaiting();
+    const bool isLatest = isOnPresentVersion || (hasChange && m_now.text == reading.candidate);
+    setVisible(isActive || isLatest || (!hasChange && !texts.state.isEmpty()));
     if (isOnPresentVersion && std::exchange(m_clearedEtag, m_now.etag) != m_now.etag)
         withdrawUndo(PlanTarget::of(m_context), *m_editor.path());
     m_state->setText(texts.state);
     m_failure->showText(texts.failure);
     m_risks->showText(texts.risks.join(u'\n'));
     m_details->setText(texts.details.join(u'\n'));
-    m_editor.views().showTitles();
-    showHint(reading.isRunning() || reading.isWaiting() ? texts.state : QString());
+    showHint(isActive ? texts.state : QString());
     showProgress();
-    showChange();
     enableActions();
+    Q_EMIT changed();
 }
 
 void RolloutView::showProgress()
 {
     const std::optional<Rollout> &rollout = m_watch.reading().rollout;
-    m_steps->setVisible(rollout.has_value());
+    m_steps->setVisible(rollout && rollout->state != RolloutState::Promoted);
     m_metrics->setVisible(rollout && !rollout->metrics.empty());
     if (rollout && isVisible()) {
         m_steps->setRollout(*rollout);
@@ -199,20 +170,9 @@ void RolloutView::showHint(const QString &state)
                    .reason = m_watch.reading().isWaiting()
                        ? QString()
                        : tr("Some instances are trying another configuration. Saving a change ends the rollout."),
-                   .actions = {{tr("Show"), [this] { m_editor.showTab(this); }, false}},
+                   .actions = {{tr("Show"), [this] { Q_EMIT wanted(); }, false}},
                    .key = key,
                    .dismissible = false});
-}
-
-void RolloutView::showChange()
-{
-    const RolloutWatch::Reading &reading = m_watch.reading();
-    const QByteArray &before = reading.base.isNull() ? m_now.text : reading.base;
-    const QByteArrayList texts{before, reading.candidate, m_editor.schema()};
-    const bool isKnown = m_editor.path() && !before.isNull() && !reading.candidate.isNull();
-    if (isKnown && m_change->isVisible() && std::exchange(m_shownChange, texts) != texts)
-        m_change->setDocuments(*m_editor.path(), before, reading.candidate, m_editor.schema());
-    m_change->setTitles(reading.base.isNull() ? tr("Now") : tr("Before"), tr("With the rollout"));
 }
 
 void RolloutView::enableActions()

@@ -6,7 +6,6 @@
 #include "pages/applications/rolloutplans.h"
 #include "pages/applications/rolloutwatch.h"
 
-#include <QByteArrayList>
 #include <QWidget>
 
 class QPushButton;
@@ -15,35 +14,38 @@ namespace nesoi
 {
 
 class BannerStack;
-class DiffView;
-class InstanceModel;
 class Label;
 class ResourceEditor;
 class RolloutMetrics;
 class RolloutStepBars;
 
-/// The tab "Rollout" of the application in an editor: its last rollout or proposal.
-/// The user can approve, reject, promote, abort and undo a change. The view adds itself and a button to the editor.
+/// The last rollout or proposal of the application in an editor. It hides itself once the application has changed
+/// again. The user can approve, reject, promote, abort and undo a change. The view adds a button and a banner to the
+/// editor.
 class RolloutView : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// context, watch and instances must outlive this object. editor: becomes its owner.
-    RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch, const InstanceModel &instances);
+    /// context, editor and watch must outlive this object.
+    RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch);
 
     [[nodiscard]] QAction *startAction() const { return m_start; } ///< Rolls out the edited configuration.
     [[nodiscard]] const RolloutWatch &watch() const { return m_watch; }
+    /// Returns the newest version of the application. The editor may have an older one.
+    [[nodiscard]] const ResourceSnapshot &stored() const { return m_now; }
+
+Q_SIGNALS:
+    void changed();
+    void wanted(); ///< The user has started a rollout, or asks to see it.
 
 private:
     void createLayout();
     void connectSignals();
     [[nodiscard]] QPushButton *addButton(const char *name, const std::function<void()> &does);
     void retranslate();
-    void showApplication();
     void showState();
     void showProgress();
-    void showChange();
     void showHint(const QString &state);
     void enableActions();
     void offerVerdicts();
@@ -58,9 +60,7 @@ private:
     PageContext &m_context;
     ResourceEditor &m_editor;
     RolloutWatch &m_watch;
-    const InstanceModel &m_instances;
-    ResourceSnapshot m_now; ///< The newest version of the application. The editor may have an older one.
-    QByteArrayList m_shownChange; ///< The texts in m_change. Setting them again would lose the user's place.
+    ResourceSnapshot m_now;
     QString m_hintedState; ///< What the banner in the tab "Configuration" says. Empty: there is none.
     QByteArray m_clearedEtag; ///< The version for which a rollout has removed the banner with "Undo".
     QAction *m_start;
@@ -80,7 +80,6 @@ private:
     Label *m_details;
     RolloutMetrics *m_metrics;
     BannerStack *m_hints;
-    DiffView *m_change;
 };
 
 } // namespace nesoi

@@ -11,6 +11,8 @@
 #include "shell/look/controls.h"
 #include "shell/look/dialog.h"
 #include "shell/look/label.h"
+#include "shell/look/symbol.h"
+#include "shell/look/theme.h"
 
 #include <QClipboard>
 #include <QFontDatabase>
@@ -66,8 +68,9 @@ SecretDetail::SecretDetail(const PageContext &context)
     forwardFocus(*this, *m_versions);
     connect(m_versions, &QTreeWidget::currentItemChanged, m_show, [this] { enableButtons(); });
     connect(m_uses, &QTreeWidget::itemActivated, this, [this](QTreeWidgetItem *item) {
-        const SecretInfo::Use &use = m_secret.uses.at(m_uses->indexOfTopLevelItem(item));
-        m_context.open(placeOf(use.isPending() ? use.path.subject().part(ResourceKind::Rollout) : use.path));
+        const SecretInfo::Use use = shownUses().at(m_uses->indexOfTopLevelItem(item));
+        const bool isOfInstances = use.isPending() || use.kind != SecretInfo::Use::Kind::Stored;
+        m_context.open(placeOf(isOfInstances ? use.path.subject().part(ResourceKind::Rollout) : use.path));
     });
     connect(m_rollOut, &QPushButton::clicked, this, [this] { Q_EMIT rolloutRequested(m_name, version()); });
     connect(m_show, &QPushButton::clicked, this, [this] {
@@ -89,9 +92,11 @@ void SecretDetail::setSecret(const QString &name, const SecretInfo &secret)
     if (hasNewVersion || !m_versions->currentItem())
         m_versions->setCurrentItem(m_versions->topLevelItem(0));
     rows.clear();
-    for (const SecretInfo::Use &use : secret.uses)
+    for (const SecretInfo::Use &use : shownUses())
         rows.append(QStringList{QString::fromLatin1(use.path.subject().name()), use.version, stateOf(use)});
     replaceRows(*m_uses, rows);
+    for (int row = 0; row < secret.instanceUses.size(); ++row)
+        m_uses->topLevelItem(row)->setIcon(2, symbol(u"warning"_s, Theme::current().warning));
     m_hidden->setVisible(secret.hiddenUses > 0);
     enableButtons();
     retranslate();
@@ -104,11 +109,25 @@ QString SecretDetail::version() const
 
 QString SecretDetail::stateOf(const SecretInfo::Use &use) const
 {
+    using enum SecretInfo::Use::Kind;
+    if (use.kind == Unconfirmed)
+        return tr("its programs may still use this version");
+    if (use.kind == Fallback)
+        return tr("its instances may fall back to this version");
+    if (use.kind == Running && use.instances == 0) // Compat(0.4.0): such nodes do not count them.
+        return tr("its instances still use this version");
+    if (use.kind == Running)
+        return tr("%Ln instance(s) still use this version", nullptr, use.instances);
     if (!m_secret.has(use.version))
         return tr("version destroyed or missing");
     if (use.isPending())
         return use.path.kind() == ResourceKind::Rollout ? tr("in a running rollout") : tr("in a waiting proposal");
-    return use.version == m_secret.latest ? tr("latest version") : tr("older version");
+    if (use.version != m_secret.latest)
+        return tr("older version");
+    if (m_secret.isStillUsed(use.path))
+        return tr("stored, but another version is still needed");
+    // Compat(0.3.0): such nodes do not know what instances run.
+    return m_context.client.status().hasOldNodes() ? tr("stored; what runs is unknown") : tr("latest version");
 }
 
 void SecretDetail::enableButtons()

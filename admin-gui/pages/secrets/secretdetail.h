@@ -32,6 +32,7 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] QString version() const; ///< Returns the selected one, or an empty text.
+    [[nodiscard]] QList<SecretInfo::Use> shownUses() const { return m_secret.instanceUses + m_secret.uses; }
     [[nodiscard]] QString stateOf(const SecretInfo::Use &use) const;
     void retranslate();
     void enableButtons();

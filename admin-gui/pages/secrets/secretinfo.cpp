@@ -15,9 +15,32 @@
 namespace nesoi
 {
 
+namespace
+{
+
+/// use: an element of `used_by`.
+void addSecretUse(SecretInfo &secret, const QJsonValue &use)
+{
+    using enum SecretInfo::Use::Kind;
+    const QString path = use[u"path"].toString();
+    const QString part = path.section(u'/', 3);
+    const auto kind = part == u"instances" ? Running : part == u"fallback" ? Fallback : Stored;
+    if (const auto parsed
+        = ResourcePath::fromKnownRecordText((kind == Stored ? path : path.section(u'/', 0, 2)).toUtf8()))
+        (kind == Stored ? secret.uses : secret.instanceUses)
+            .append({*parsed, use[u"version"].toString(), kind, use[u"instances"].toInt()});
+}
+
+} // namespace
+
 bool SecretInfo::has(const QString &version) const
 {
     return std::ranges::find(versions, version, &Version::id) != versions.end();
+}
+
+bool SecretInfo::isStillUsed(const ResourcePath &application) const
+{
+    return std::ranges::find(instanceUses, application, &Use::path) != instanceUses.end();
 }
 
 QList<ResourcePath> SecretInfo::applicationsWithout(const QString &version) const
@@ -42,13 +65,16 @@ std::optional<SecretInfos> parseSecretInfos(const QByteArray &body)
         SecretInfo &secret = secrets[json[u"name"].toString()];
         secret.latest = json[u"latest"].toString();
         secret.hiddenUses = json[u"hidden_uses"].toInt();
-        for (const QJsonValue version : json[u"versions"].toArray())
-            secret.versions.append({version[u"version"].toString(),
-                                    parseTime(version[u"created_at"].toString().toLatin1()).value_or(0),
+        for (const QJsonValue use : json[u"used_by"].toArray())
+            addSecretUse(secret, use);
+        for (const QJsonValue version : json[u"versions"].toArray()) {
+            const QString id = version[u"version"].toString();
+            secret.versions.append({id, parseTime(version[u"created_at"].toString().toLatin1()).value_or(0),
                                     version[u"client"].toString(), version[u"reason"].toString()});
-        for (const QJsonValue use : json[u"used_by"].toArray()) {
-            if (const auto path = ResourcePath::fromKnownRecordText(use[u"path"].toString().toUtf8()))
-                secret.uses.append({*path, use[u"version"].toString()});
+            for (const QJsonValue application : version[u"unconfirmed"].toArray()) {
+                if (const auto path = ResourcePath::fromKnownRecordText(application.toString().toUtf8()))
+                    secret.instanceUses.append({*path, id, SecretInfo::Use::Kind::Unconfirmed});
+            }
         }
     }
     return list.isArray() ? std::optional(secrets) : std::nullopt;

@@ -23,8 +23,13 @@ struct SecretInfo {
         QString reason;
     };
     struct Use {
+        /// The last three are instances: they run the version, may fall back to it, or were not told of a later one.
+        enum class Kind : quint8 { Stored, Running, Fallback, Unconfirmed };
+
         ResourcePath path; ///< Of an application, its running rollout or its waiting proposal
         QString version;
+        Kind kind = Kind::Stored;
+        int instances = 0; ///< 0: not known.
 
         [[nodiscard]] bool isPending() const { return path.kind() != ResourceKind::Application; }
     };
@@ -32,9 +37,11 @@ struct SecretInfo {
     QString latest{}; ///< Empty if all versions were destroyed.
     QList<Version> versions{}; ///< The newest first
     QList<Use> uses{};
+    QList<Use> instanceUses{}; ///< Only of other versions than their applications pin
     int hiddenUses = 0; ///< In applications that the token may not read
 
     [[nodiscard]] bool has(const QString &version) const;
+    [[nodiscard]] bool isStillUsed(const ResourcePath &application) const; ///< It has one of the instanceUses.
     /// Returns the applications that pin another version, and have no rollout or proposal of this one.
     [[nodiscard]] QList<ResourcePath> applicationsWithout(const QString &version) const;
 };

@@ -111,7 +111,7 @@ std::optional<ResourcePath> SecretsPage::showCurrent()
     m_reload->setText(tr("Reload Secrets"));
     m_rotate->setText(tr("Rotate…"));
     m_rotate->setEnabled(path && m_context.client.mayWrite(*path));
-    if (std::ranges::any_of(secret.uses, &SecretInfo::Use::isPending))
+    if (std::ranges::any_of(secret.uses, &SecretInfo::Use::isPending) || !secret.instanceUses.isEmpty())
         readSoon();
     return path;
 }

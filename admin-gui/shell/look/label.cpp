@@ -20,6 +20,14 @@ Label::Label(Rank rank, QWidget *parent)
     applyStyle();
 }
 
+void Label::setRank(Rank rank)
+{
+    if (m_rank == rank)
+        return;
+    m_rank = rank;
+    applyStyle();
+}
+
 void Label::showText(const QString &text)
 {
     setText(text);

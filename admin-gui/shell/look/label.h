@@ -19,6 +19,7 @@ public:
 
     explicit Label(Rank rank, QWidget *parent = nullptr);
 
+    void setRank(Rank rank);
     void showText(const QString &text); ///< An empty text hides the label.
 
 protected:

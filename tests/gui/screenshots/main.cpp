@@ -195,7 +195,7 @@ bool Photographer::takeCreating()
     return isGood;
 }
 
-/// Shows a rollout that was taken back, the status after it, and the proposal of a schema.
+/// Shows a rollout that was rolled back, the timeline after it, and the proposal of a schema.
 bool Photographer::takeRollout()
 {
     const quint16 port = m_fixture.nodeAddress(0).port;
@@ -208,14 +208,16 @@ bool Photographer::takeRollout()
     // The start is refused until the instance has registered.
     bool isGood = ConsoleFixture::waitUntil([&] { return start() == 201; }) && ConsoleFixture::waitUntil(isTakenBack);
     DocumentEditor &tabs = editor().views();
-    tabs.setCurrentIndex(tabs.count() - 2);
+    tabs.setCurrentIndex(tabs.count() - 1);
     const RolloutWatch &watch = editor().findChild<RolloutView *>()->watch();
     const auto isShown = [&] { return watch.reading().etag == rest.get("/app/shop/rollout").field("ETag"); };
     isGood = isGood && ConsoleFixture::waitUntil(isShown);
     isGood = take(u"rollout"_s) && isGood;
-    tabs.setCurrentIndex(tabs.count() - 1);
-    isGood = take(u"status"_s) && isGood;
-    tabs.setCurrentIndex(tabs.count() - 3);
+    auto &timeline = *editor().findChild<QAbstractButton *>(u"showTimeline"_s);
+    timeline.click();
+    isGood = take(u"timeline"_s) && isGood;
+    timeline.click();
+    tabs.setCurrentIndex(tabs.count() - 2);
     isGood = take(u"schema"_s) && isGood;
     tabs.setCurrentIndex(0);
     rest.remove("/srv/shop/web9");

@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/instances/instancestate.h"
+#include "config/rollout/hostcause.h"
+#include "config/rollout/rolloutstate.h"
+#include "rollout/instances/hostreport.h"
+
+#include <QByteArrayList>
+#include <QString>
+
+#include <optional>
+#include <tuple>
+
+class QJsonObject;
+
+namespace nesoi
+{
+
+/// An instance of one application, as GET /instances lists it. A state or a status of a later release is nothing.
+struct InstanceRow {
+    QString name{}; ///< Such as "shop/web1".
+    QString site{}; ///< The model sets it.
+    QByteArrayList labels{};
+    std::optional<InstanceState> state{};
+    qint64 since = 0;
+    QStringList reasons{}; ///< In English: the one for its state, and its conditions.
+    bool hasConditions = false;
+    bool isOutOfService = false;
+    bool isTrusted = false; ///< Its token may read the application.
+    std::optional<VersionStatus> status{};
+    qint64 version = 0; ///< 0: it has none.
+    qint64 storedVersion = 0;
+    RolloutHost refusal{}; ///< Why the status is Refused.
+    std::optional<TurnState> turn{};
+
+    /// application: its path.
+    [[nodiscard]] static InstanceRow parse(const QJsonObject &object, const QByteArray &application);
+
+    [[nodiscard]] bool serves() const { return state == InstanceState::Serving; }
+    /// Returns whether it is meant to serve with the application.
+    [[nodiscard]] bool counts() const
+    {
+        return state != InstanceState::Stopped && !isOutOfService && (isTrusted || !serves());
+    }
+    [[nodiscard]] bool hasStoredVersion() const
+    {
+        return status == VersionStatus::Current || status == VersionStatus::Unconfirmed;
+    }
+    /// In each site, those that are down come first.
+    [[nodiscard]] std::tuple<QStringView, bool, QStringView> key() const { return {site, serves() || !counts(), name}; }
+    bool operator==(const InstanceRow &) const = default;
+};
+
+} // namespace nesoi

@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "editing/pagecontext.h"
+
+#include <QWidget>
+
+class QPushButton;
+
+namespace nesoi
+{
+
+class Label;
+class ResourceEditor;
+struct ShownVersion;
+class VersionDiff;
+class VersionList;
+
+/// The changes and rollouts of the application in an editor, with the difference of the selected one.
+class TimelineView : public QWidget
+{
+    Q_OBJECT
+
+public:
+    TimelineView(PageContext &context, ResourceEditor &editor, QWidget *parent); ///< context: must outlive this object.
+
+private:
+    void showDifference();
+    void showSelection();
+    void selectNewest();
+    void goBack();
+    [[nodiscard]] bool isStored(const ShownVersion &change) const;
+
+    PageContext &m_context;
+    QByteArray m_newest; ///< The ETag of the row that selectNewest() has chosen.
+    VersionList *m_list;
+    Label *m_gaps; ///< Says what the list lacks.
+    Label *m_author;
+    Label *m_failure; ///< Of a rollout.
+    QPushButton *m_goBack; ///< Undoes the stored version, or restores an earlier one.
+    VersionDiff *m_difference;
+};
+
+} // namespace nesoi
