@@ -36,6 +36,7 @@
 #include <QtTest>
 
 #include <cstdio>
+#include <list>
 
 using namespace nesoi;
 using namespace Qt::StringLiterals;
@@ -69,6 +70,7 @@ private:
     [[nodiscard]] bool takeFile();
     [[nodiscard]] bool takeCreating();
     [[nodiscard]] bool takeRollout();
+    [[nodiscard]] bool takeInstances();
     [[nodiscard]] bool takeReplacing();
     [[nodiscard]] bool takeComparing();
     void show(const Place &place) { m_fixture.console().window().open(place); }
@@ -224,6 +226,34 @@ bool Photographer::takeRollout()
     return isGood;
 }
 
+/// Shows instances in two sites that have refused the stored version.
+bool Photographer::takeInstances()
+{
+    const quint16 port = m_fixture.nodeAddress(0).port;
+    RestClient rest(port);
+    const QByteArray good = rest.get("/app/shop").body;
+    const QStringList names{u"eu1"_s, u"eu2"_s, u"us1"_s, u"us2"_s};
+    std::list<RunningInstance> instances;
+    for (const QString &name : names)
+        instances.emplace_back(port, name, QStringList{u"--label"_s, name.first(2), u"--fallback"_s, u"300"_s});
+    const auto allAre = [&rest](QStringView state) {
+        return ConsoleFixture::waitUntil(
+            [&] { return jsonOf(rest.get("/status?path=/app/shop")).value(u"instances")[state].toInt() == 4; });
+    };
+    bool isGood = allAre(u"current");
+    rest.put("/app/shop", QByteArray(good).replace(": 99", ": 2000"), "Nesoi-Reason: larger carts\r\n");
+    isGood = isGood && allAre(u"refused");
+    QTest::qWait(settledMs);
+    show({pageId::applications, u"/app/shop/status"_s});
+    isGood = take(u"instances"_s) && isGood;
+    editor().findChild<QAbstractButton *>(u"showDifference"_s)->setChecked(false);
+    editor().views().setCurrentIndex(0);
+    instances.clear();
+    for (const QString &name : names)
+        rest.remove("/srv/shop/" + name.toLatin1());
+    return m_fixture.put("/app/shop", good) && isGood;
+}
+
 /// Shows a search, and what a replacement would change.
 bool Photographer::takeReplacing()
 {
@@ -320,7 +350,7 @@ bool Photographer::takeAll(const QString &language, Appearance::Choice look)
     MainWindow &window = m_fixture.console().window();
 
     show({pageId::applications, u"/app/shop"_s});
-    bool isGood = take(u"applications"_s) && takeEditing() && takeCreating() && takeRollout();
+    bool isGood = take(u"applications"_s) && takeEditing() && takeCreating() && takeRollout() && takeInstances();
     show({pageId::overview});
     isGood = take(u"overview"_s) && isGood;
     show({pageId::services, u"/srv/shop/web1"_s});
