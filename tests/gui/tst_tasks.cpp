@@ -33,6 +33,7 @@
 
 #include <QCheckBox>
 #include <QClipboard>
+#include <QComboBox>
 #include <QDir>
 #include <QLabel>
 #include <QLineEdit>
@@ -134,6 +135,7 @@ private Q_SLOTS:
     void returnToTheVersionThatWorks();
     void seeAnOutageThatNoChangeHasCaused();
     void findARefusedConfigurationByKeyboard();
+    void changeAValueForOneSite();
     void copyAnApplicationToProduction();
     void rotateASecret();
     void seeWhoStillUsesAnOldPassword();
@@ -456,6 +458,46 @@ void TasksTest::findARefusedConfigurationByKeyboard()
     QVERIFY(fixture.put("/app/shop/config?format=yaml", good + "0"));
     QTRY_VERIFY(showsText(window, u"Stored version on 1 of 1"_s));
     QTRY_COMPARE(problems.entries().size(), 1);
+}
+
+void TasksTest::changeAValueForOneSite()
+{
+    const QByteArray shared = "# Taxes\nvat: 19\npool: 20\n";
+    const QByteArray application = R"({"name": "shop", "for": {"us": {"vat": 7}}, "config_file": {"nesoi_file": 1,
+        "format": "yaml", "encoding": "utf-8", "text": "# Taxes\nvat: 19\npool: 20\n"}})";
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/shop", application));
+    const RunningInstance europe(fixture.node(0).port(), u"eu1"_s, {u"--label"_s, u"eu"_s});
+    const RunningInstance america(fixture.node(0).port(), u"us1"_s, {u"--label"_s, u"us"_s});
+    QVERIFY(fixture.connect());
+    MainWindow &window = fixture.console().window();
+    window.resize(1280, 720);
+    window.open({pageId::applications, u"/app/shop"_s});
+    JsonEditor &file = window.findChild<ConfigEditor *>()->json();
+    auto &showFor = *window.findChild<QComboBox *>(u"showFor"_s);
+    QVERIFY(waitFor([&] { return file.isVisible() && file.text() == shared && showFor.count() == 5; }));
+    QTRY_COMPARE(file.pane().markerFindNext(0, 1U << CodePane::PatchSign), 1);
+    takePicture(window, u"task-patch-all"_s);
+
+    QTest::keyClick(&showFor, Qt::Key_End);
+    QCOMPARE(showFor.currentText(), u"shop/us1"_s);
+    QTRY_COMPARE(america.file(), file.text());
+    QVERIFY(file.isReadOnly());
+    takePicture(window, u"task-patch-instance"_s);
+
+    QTest::keyClicks(&showFor, u"us"_s);
+    QCOMPARE(file.text(), "# Taxes\nvat: 7\npool: 20\n"_ba);
+    file.pane().select({file.text().indexOf('7'), 1});
+    QTest::keyClicks(&file.pane(), u"8"_s);
+    takePicture(window, u"task-patch-label"_s);
+    QVERIFY(click(window, u"save"_s));
+    const PlanReview review(window);
+    takePicture(review.dialog(), u"task-patch-review"_s);
+    QVERIFY(review.send());
+    QVERIFY(waitFor([&] { return america.file() == "# Taxes\nvat: 8\npool: 20\n"; }));
+    QCOMPARE(europe.file(), shared);
+    QCOMPARE(RestClient(fixture.node(0).port()).get("/app/shop/config").body, shared);
+    QCOMPARE(showFor.currentText(), u"us"_s);
 }
 
 void TasksTest::copyAnApplicationToProduction()

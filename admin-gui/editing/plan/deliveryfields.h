@@ -27,7 +27,7 @@ public:
     DeliveryFields(const PlanDelivery &delivery, const ClusterStatus &cluster, QWidget *parent);
 
     /// mayHaveInstances: false if no instance can try one of the rollouts. Their options are then not offered.
-    void setItems(const Plan &plan, const QList<PlanItem> &items, bool mayHaveInstances = true);
+    void setItems(const Plan &plan, const QList<PlanItem> &items, bool mayHaveInstances);
     [[nodiscard]] PlanDelivery delivery() const;
     [[nodiscard]] RolloutFields &options() const { return *m_options; } ///< The parent puts them into its layout.
 

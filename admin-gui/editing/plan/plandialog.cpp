@@ -450,8 +450,10 @@ void PlanDialog::updateTexts()
     //: %1: path of an application.
     setHeading(proposesEdit ? tr("Propose a change of %1").arg(items.first().shownPath()) : m_run.plan().title);
     m_summary->setText(summary());
+    const auto mayBeTried
+        = [this](const PlanItem &item) { return item.isRollout && m_run.mayHaveInstances(item.path); };
     if (m_phase == Phase::Reviewing && keepsReasons(m_target.client.status())) // Compat(0.1.0): no rollouts either.
-        m_delivery->setItems(m_run.plan(), m_run.items());
+        m_delivery->setItems(m_run.plan(), items, std::ranges::any_of(items, mayBeTried));
     showNotices();
     updateButtons();
 }

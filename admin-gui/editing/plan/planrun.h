@@ -40,6 +40,7 @@ public:
     void setDelivery(const PlanDelivery &delivery);
     /// Takes running rollouts, waiting proposals and refusals from the status. Returns whether an item has changed.
     bool updatePending();
+    [[nodiscard]] bool mayHaveInstances(const ResourcePath &application) const;
 
 Q_SIGNALS:
     void progressed(int done, int total);
@@ -67,7 +68,6 @@ private:
     [[nodiscard]] QByteArray maskingSchemasOf(const PlanItem &item) const;
     void checkText(PlanItem &item) const;
     void checkAgain(PlanItem &item) const;
-    [[nodiscard]] bool mayHaveInstances(const ResourcePath &application) const;
     [[nodiscard]] QString problemOf(const PlanItem &item) const;
     /// Returns the schema that an application has after sending. Null: it has none.
     [[nodiscard]] const QByteArray &schemaOf(const PlanItem &item) const;

@@ -296,7 +296,7 @@ void RolloutView::editCandidate()
     if (const auto file = storedFile(reading.candidate))
         m_editor.edit(withFile(withPatchChanges(m_editor.base()->text, reading.base, reading.candidate), file->file));
     if (!reading.base.isNull() && topLevelMember(reading.base, "for") != topLevelMember(reading.candidate, "for"))
-        m_editor.showTab(&m_editor.views().json()); // Only the whole document shows patches.
+        m_editor.showTab(&m_editor.views().json()); // Only the document shows the patches of all labels.
 }
 
 } // namespace nesoi
