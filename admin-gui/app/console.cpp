@@ -22,9 +22,8 @@
 #include "shell/command/commandpalette.h"
 #include "shell/look/symbol.h"
 
+#include <QHash>
 #include <QSettings>
-
-#include <algorithm>
 
 namespace nesoi
 {
@@ -69,10 +68,7 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
     connect(&m_draftStore, &DraftStore::failed, this, [this](const QString &reason) {
         m_window.banners().post(Banner::failed(tr("Unsent changes will be lost if the console exits"), reason));
     });
-    connect(&StatusWatch::of(m_client), &StatusWatch::changed, this, &Console::countProblems);
-    connect(&m_catalog, &Catalog::countsChanged, this, &Console::showBadges);
-    connect(&m_client, &ClusterClient::statusRead, this, &Console::showBadges);
-    connect(&m_client, &ClusterClient::stateChanged, this, &Console::showBadges);
+    connect(&StatusWatch::of(m_client), &StatusWatch::changed, this, &Console::showBadges);
     connect(&m_catalog, &Catalog::progressChanged, this, &Console::followLoading);
     connect(&m_client, &ClusterClient::stateChanged, this, &Console::followLoading);
     connect(&m_loadingTimer, &QTimer::timeout, this, &Console::showLoading);
@@ -144,36 +140,33 @@ void Console::restoreDrafts(const Connection &connection)
                              .actions = {{tr("Show"), [this, first] { m_window.open(first); }}}});
 }
 
-void Console::countProblems()
-{
-    const AttentionReport &report = StatusWatch::of(m_client).report();
-    m_problems.clear();
-    for (const auto &[path, indexes] : report.byPath.asKeyValueRange()) {
-        // Without its type, an entry leads to the page that lists its resource.
-        if (report.entries.at(indexes.first()).isProblem())
-            ++m_problems[placeOfEntry({.path = path}).page];
-    }
-    const auto needsApproval = [](const AttentionEntry &entry) {
-        return entry.type == StatusType::RolloutWaiting
-            && entry.details[u"approved"].toInt() < entry.details[u"approvals"].toInt();
-    };
-    m_window.setBadge(pageId::overview,
-                      {.count = std::ranges::count_if(report.entries, needsApproval), .countsProposals = true});
-    showBadges();
-}
-
-/// Shows for each page how many of its items have a problem or, if none has, how many there are.
+/// Shows for each page how many problems concern it, and for the overview how many proposals need approval.
 void Console::showBadges()
 {
-    const auto show = [this](const QString &page, qint64 all) {
-        const qint64 problems = m_problems.value(page);
-        m_window.setBadge(page, {problems > 0 ? problems : all, problems > 0});
-    };
-    show(pageId::applications, m_catalog.counts().applications);
-    show(pageId::services, m_catalog.counts().services);
-    show(pageId::webHooks, m_catalog.counts().hooks);
-    show(pageId::tokens, 0);
-    show(pageId::members, std::ranges::count_if(m_client.status().members, &MemberStatus::isLive));
+    QHash<QString, Badge> badges;
+    for (const AttentionProblem &problem : StatusWatch::of(m_client).problems()) {
+        if (problem.type == StatusType::RolloutWaiting
+            && problem.details[u"approved"].toInt() < problem.details[u"approvals"].toInt())
+            badges[pageId::overview] = {badges[pageId::overview].count + 1, Badge::Kind::Proposals};
+        if (!problem.isProblem())
+            continue;
+        QStringList pages;
+        for (const AttentionEntry &entry : QList<AttentionEntry>{problem} + problem.others) {
+            for (const QByteArray &path : entry.subjects) {
+                // Without its type, an entry leads to the page that lists its resource.
+                const QString page = placeOfEntry({.path = path}).page;
+                if (pages.contains(page))
+                    continue;
+                pages << page;
+                ++badges[page].count;
+                if (entry.severity == StatusSeverity::Critical) // The most severe entries come first.
+                    badges[page].kind = Badge::Kind::Critical;
+            }
+        }
+    }
+    for (const QString page :
+         {pageId::overview, pageId::applications, pageId::services, pageId::webHooks, pageId::tokens, pageId::members})
+        m_window.setBadge(page, badges.value(page));
 }
 
 /// Shows the progress in a banner while the catalog is being read, unless this takes only a moment.

@@ -15,7 +15,6 @@
 #include "pages/cluster/clusterrecorder.h"
 #include "shell/window/mainwindow.h"
 
-#include <QHash>
 #include <QObject>
 #include <QTimer>
 
@@ -44,7 +43,6 @@ private:
     void addPages();
     template <typename Widget>
     void add(const QString &id, Widget *widget, const std::function<QString()> &title);
-    void countProblems();
     void showBadges();
     void followLoading();
     void showLoading();
@@ -62,7 +60,6 @@ private:
     ConnectionControl m_control;
     Comparisons m_comparisons;
     RejectionWatch m_rejections{m_client, m_catalog};
-    QHash<QString, qint64> m_problems; ///< For the id of each page: how many of its items have a problem.
     QTimer m_loadingTimer; ///< Runs while the catalog is being read.
     /// Functions that create a resource. Keys are the ids of the pages.
     std::unordered_map<QString, std::function<void(const QString &selection)>> m_creators{};

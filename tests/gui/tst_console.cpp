@@ -37,6 +37,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTabWidget>
 #include <QtTest>
 
 #include <sys/resource.h>
@@ -171,7 +172,7 @@ void ConsoleTest::connectsAndReportsAFailOver()
     QCOMPARE(window.connectionState().node, fixture.address(0));
     QCOMPARE(window.connectionState().title, fixture.console().client().status().cluster);
     QVERIFY(fixture.waitForMembers(3));
-    QTRY_COMPARE(window.findChild<SidebarButton *>(pageId::members)->badge(), (Badge{3, false}));
+    QTRY_COMPARE(window.findChild<SidebarButton *>(pageId::members)->badge(), Badge());
 
     QSignalSpy shown(&fixture.console().client(), &ClusterClient::stateChanged);
     fixture.node(0).kill();
@@ -181,7 +182,7 @@ void ConsoleTest::connectsAndReportsAFailOver()
     for (const auto &change : std::as_const(shown))
         QVERIFY(change.first().value<ConnectionState>().phase != ConnectionState::Phase::Offline);
     QVERIFY(fixture.waitUntil([&] {
-        return window.findChild<SidebarButton *>(pageId::members)->badge() == Badge{1, true};
+        return window.findChild<SidebarButton *>(pageId::members)->badge() == Badge{1, Badge::Kind::Critical};
     }));
 }
 
@@ -400,7 +401,8 @@ void ConsoleTest::webHookFormFitsBelowBanners()
     MainWindow &window = fixture.console().window();
     window.resize(1280, 720);
     window.open({pageId::webHooks, u"/app/prod-orders/web-hooks/deploy"_s});
-    const auto &form = *window.findChild<HookForm *>();
+    auto &form = *window.findChild<HookForm *>();
+    qobject_cast<QTabWidget *>(form.parent()->parent())->setCurrentWidget(&form);
     for (const QString &language : {u"en"_s, u"fr"_s, u"de"_s}) {
         fixture.language().choose(language);
         window.banners().post(Banner::failed(u"A file could not be read"_s, language));

@@ -381,7 +381,7 @@ void MainWindowTest::disconnectingShowsTheWelcomePage()
 
 void MainWindowTest::screenReadersGetBadges()
 {
-    m_window->setBadge(u"webhooks"_s, {1234, true});
+    m_window->setBadge(u"webhooks"_s, {1234});
     auto *button = m_window->findChild<Sidebar *>()->findChild<SidebarButton *>(u"webhooks"_s);
     QCOMPARE(button->accessibleName(), u"Page webhooks, 1,234, needs attention"_s);
     m_language->choose(u"de"_s);

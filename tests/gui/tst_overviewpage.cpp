@@ -96,6 +96,7 @@ private Q_SLOTS:
     void serviceWithoutAUsableHostIsAProblemEverywhere();
     void oneOutageIsOneEntryAboveProposalsAndWarnings();
     void waitingForAnApplicationBlamesNoChange();
+    void badgesCountProblems();
     void entriesOpenTheirPlaces();
     void longListKeepsItsPlace();
     void unknownStatusIsNeverWell();
@@ -268,14 +269,14 @@ void OverviewPageTest::serviceWithoutAUsableHostIsAProblemEverywhere()
     QVERIFY(fixture.put("/srv/shop/web1/maintenance", "{}"));
     QTRY_COMPARE(rowOf(list, "service-down"), 0);
     QVERIFY(!showsText(window, u"All is well."_s));
-    QCOMPARE(sidebar.badge(), (Badge{1, true}));
+    QCOMPARE(sidebar.badge(), (Badge{1, Badge::Kind::Critical}));
     QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, list.visualRect(list.currentIndex()).center());
     QVERIFY(services.isVisible());
     QCOMPARE(state(), u"No host is usable (expired: 0, out of service: 1)."_s);
 
     QCOMPARE(RestClient(fixture.node(0).port()).remove("/srv/shop/web1/maintenance").status, 204);
     QTRY_COMPARE(state(), u"All is well."_s);
-    QCOMPARE(sidebar.badge(), (Badge{1, false}));
+    QCOMPARE(sidebar.badge(), Badge());
 }
 
 void OverviewPageTest::oneOutageIsOneEntryAboveProposalsAndWarnings()
@@ -323,6 +324,27 @@ void OverviewPageTest::waitingForAnApplicationBlamesNoChange()
     const StatusTexts::Description description = StatusTexts::describe(list.entries().first());
     QVERIFY2(!description.summary.contains(u"was changed"_s), qPrintable(description.summary));
     QVERIFY(description.nextStep.startsWith(u"Create /app/shop"_s));
+}
+
+void OverviewPageTest::badgesCountProblems()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/shop/config?format=yaml", "max: 20") && fixture.connect());
+    MainWindow &window = fixture.console().window();
+    window.resize(1280, 720);
+    const auto badge = [&window](const QString &page) { return window.findChild<SidebarButton *>(page)->badge(); };
+    QVERIFY(fixture.put("/srv/mail/mx1", hostBody("mx1")));
+    QVERIFY(fixture.put("/srv/mail/mx2", hostBody("mx2", R"(, "ttl": 0.2)")));
+    const RunningInstance instance(fixture.node(0).port(), u"web1"_s);
+    RestClient rest(fixture.node(0).port());
+    QTRY_COMPARE(jsonOf(rest.get("/status?path=/app/shop")).value(u"instances")[u"current"].toInt(), 1);
+    QTRY_COMPARE(badge(pageId::services), Badge{1});
+    QCOMPARE(badge(pageId::applications), Badge());
+
+    QVERIFY(fixture.put("/app/shop/config?format=yaml", "max: 2000"));
+    QTRY_COMPARE(badge(pageId::applications), (Badge{1, Badge::Kind::Critical}));
+    QCOMPARE(badge(pageId::services), (Badge{2, Badge::Kind::Critical}));
+    fixture.picture(u"overview-badges"_s);
 }
 
 void OverviewPageTest::entriesOpenTheirPlaces()

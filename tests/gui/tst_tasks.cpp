@@ -294,7 +294,7 @@ void TasksTest::undoTheCauseOfAnOutage()
     QCOMPARE(rest.put(file, "max: 0\n", "Nesoi-Reason: smaller pool\r\n").status, 200);
     QVERIFY(fixture.put("/app/shop/schema", "{}")); // A later change, which is not the cause.
     QTRY_VERIFY(isDown());
-    QCOMPARE(window.findChild<SidebarButton *>(pageId::applications)->badge(), (Badge{1, true}));
+    QCOMPARE(window.findChild<SidebarButton *>(pageId::applications)->badge(), (Badge{1, Badge::Kind::Critical}));
     fixture.picture(u"task-outage-list"_s);
 
     User user(window);
@@ -423,6 +423,8 @@ void TasksTest::seeAnOutageThatNoChangeHasCaused()
     QCOMPARE(state(1), u"All is well."_s);
     const AttentionReport &status = StatusWatch::of(fixture.console().client()).report();
     QCOMPARE(status.worstOf("/app/shop")->severity, StatusSeverity::Critical);
+    for (const QString page : {pageId::applications, pageId::services})
+        QCOMPARE(window.findChild<SidebarButton *>(page)->badge(), (Badge{1, Badge::Kind::Critical}));
     QVERIFY(showsText(window, u"Stored version on 2 of 2"_s) && !showsText(window, u"was changed"_s));
     QVERIFY(!button(window, u"restoreWorking"_s) && !button(window, u"Undo…"_s));
     fixture.picture(u"task-outage-application"_s);
@@ -452,7 +454,7 @@ void TasksTest::findARefusedConfigurationByKeyboard()
     User::pressEnter();
     QTRY_VERIFY(showsText(window, u"Stored version on 0 of 1, 1 refused"_s));
     QTRY_VERIFY(window.findChild<RunningDiff *>()->isVisible());
-    QCOMPARE(window.findChild<SidebarButton *>(pageId::applications)->badge(), (Badge{1, true}));
+    QCOMPARE(window.findChild<SidebarButton *>(pageId::applications)->badge(), Badge{1});
     takePicture(window, u"task-refused"_s);
 
     QVERIFY(fixture.put("/app/shop/config?format=yaml", good + "0"));

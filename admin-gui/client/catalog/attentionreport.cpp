@@ -59,11 +59,11 @@ void indexEntries(AttentionReport &report, const QJsonObject &usedIn)
             applications[service.toString().toLatin1()] << application.key().toLatin1();
     }
     for (qsizetype i = 0; i < report.entries.size(); ++i) {
-        const AttentionEntry &entry = report.entries.at(i);
-        QSet<QByteArray> paths{entry.path, entry.blamedPath()};
+        AttentionEntry &entry = report.entries[i];
+        entry.subjects = {entry.path, entry.blamedPath()};
         for (const QByteArray &application : entry.isProblem() ? applications.value(entry.path) : QByteArrayList())
-            paths << application;
-        for (const QByteArray &path : std::as_const(paths))
+            entry.subjects << application;
+        for (const QByteArray &path : std::as_const(entry.subjects))
             report.byPath[path] << i;
     }
 }

@@ -28,6 +28,7 @@ struct AttentionEntry {
     QString summary{}; ///< In English, like nextStep.
     QString nextStep{};
     QJsonObject details{};
+    QSet<QByteArray> subjects{}; ///< Its path, and for a problem of a service also the applications of its instances.
     bool isRejection = false; ///< It is from the RejectionWatch, and not from a node.
 
     [[nodiscard]] bool isOneOf(const QList<StatusType> &types) const { return type && types.contains(*type); }
@@ -69,7 +70,7 @@ struct AttentionReport {
     Phase phase = Phase::Unread;
     QString failure{}; ///< If the phase is Failed: why, as a sentence for the user.
     QList<AttentionEntry> entries{}; ///< The most severe first.
-    /// The indexes of the entries of each path. The problems of a service also count for its applications.
+    /// The indexes of the entries, by their subjects.
     QMap<QByteArray, QList<qsizetype>> byPath{};
     bool knowsUses = false; ///< Compat(0.4.0): Such nodes name only the application whose change they suspect.
     QList<Gap> gaps{};

@@ -166,7 +166,11 @@ void InstancesTab::showProblems()
     if (!m_rollout.isHidden())
         problems.removeIf([](const auto &entry) { return entry.isOneOf({RolloutRolledBack, ProposalFailed}); });
     QStringList lines;
+    QSet<QByteArray> services; // Each gets only its worst entry, because the list has the causes.
     for (const AttentionEntry &entry : std::as_const(problems)) {
+        if (entry.path != path() && services.contains(entry.path))
+            continue;
+        services << entry.path;
         const QString subject = entry.path == path() ? QString() : QString(StatusTexts::subject(entry) + u": "_s);
         lines << subject + StatusTexts::describe(entry).summary;
     }

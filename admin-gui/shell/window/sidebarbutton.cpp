@@ -12,6 +12,9 @@
 #include <QStyle>
 #include <QToolTip>
 
+#include <array>
+#include <utility>
+
 namespace nesoi
 {
 
@@ -32,7 +35,7 @@ SidebarButton::SidebarButton(const QIcon &icon, QWidget *parent)
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
     filterEvents(*this, {QEvent::ToolTip}, [this](const QEvent & /*event*/) {
-        const bool explainsBadge = m_badge.countsProposals && m_badge.count > 0;
+        const bool explainsBadge = m_badge.kind == Badge::Kind::Proposals && m_badge.count > 0;
         if (explainsBadge)
             QToolTip::showText(QCursor::pos(), accessibleName(), this);
         return explainsBadge;
@@ -59,24 +62,23 @@ void SidebarButton::setBadge(const Badge &badge)
 
 QString SidebarButton::badgeText() const
 {
-    const bool isShown = m_badge.count > 0 && (m_badge.needsAttention || m_badge.countsProposals);
-    return isShown ? QLocale().toString(m_badge.count) : QString();
+    return m_badge.count > 0 ? QLocale().toString(m_badge.count) : QString();
 }
 
 void SidebarButton::refresh()
 {
     if (m_badge.count <= 0)
         setAccessibleName(text());
-    else if (m_badge.countsProposals)
+    else if (m_badge.kind == Badge::Kind::Proposals)
         //: %1 is the name of a page.
         setAccessibleName(
             tr("%1, %Ln change(s) waiting for approval", nullptr, static_cast<int>(m_badge.count)).arg(text()));
-    else if (m_badge.needsAttention)
+    else if (m_badge.kind == Badge::Kind::Warning)
         //: Read out by screen readers. %1 is the name of a page, %2 the number beside it.
         setAccessibleName(tr("%1, %2, needs attention").arg(text(), badgeText()));
     else
         //: Read out by screen readers. %1 is the name of a page, %2 the number beside it.
-        setAccessibleName(tr("%1, %2").arg(text(), badgeText()));
+        setAccessibleName(tr("%1, %2, critical").arg(text(), badgeText()));
 }
 
 QSize SidebarButton::sizeHint() const
@@ -117,14 +119,14 @@ void SidebarButton::paintEvent(QPaintEvent * /*event*/)
         const int height = fontMetrics().height() + 2;
         const int width = std::max(height, fontMetrics().horizontalAdvance(count) + 14);
         const QRect pill(rest.right() - width + 1, rest.center().y() - height / 2, width, height);
-        if (m_badge.needsAttention || m_badge.countsProposals) {
-            painter.setPen(Qt::NoPen);
-            painter.setBrush(m_badge.needsAttention ? theme.warningTint : theme.info);
-            painter.drawRoundedRect(visual(pill), height / 2.0, height / 2.0);
-        }
-        painter.setPen(m_badge.needsAttention ? theme.warning : (isChecked() ? theme.onSelection : theme.mutedText));
-        if (m_badge.countsProposals)
-            painter.setPen(theme.infoTint);
+        // Backgrounds and texts, in the order of Badge::Kind. A filled pill differs by more than its colour.
+        const std::array colours{std::pair(theme.warningTint, theme.warning), std::pair(theme.bad, theme.badTint),
+                                 std::pair(theme.info, theme.infoTint)};
+        const auto &[background, foreground] = colours.at(static_cast<size_t>(m_badge.kind));
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(background);
+        painter.drawRoundedRect(visual(pill), height / 2.0, height / 2.0);
+        painter.setPen(foreground);
         painter.drawText(visual(pill), Qt::AlignCenter, count);
         rest.setRight(pill.left() - gap);
     }

@@ -8,11 +8,13 @@
 namespace nesoi
 {
 
-/// A number beside a page's name.
+/// A number beside a page's name. It counts only what needs attention.
 struct Badge {
+    /// Critical: at least one of the problems is critical. Proposals: it counts the changes that wait for approval.
+    enum class Kind : quint8 { Warning, Critical, Proposals };
+
     qint64 count = 0; ///< 0: no badge is shown.
-    bool needsAttention = false; ///< Drawn as a warning.
-    bool countsProposals = false; ///< It counts the changes that wait for approval.
+    Kind kind = Kind::Warning;
 
     bool operator==(const Badge &) const = default;
 };
