@@ -20,8 +20,9 @@ MemberModel::MemberModel(QObject *parent)
     const auto state = [](const Row &row) { return static_cast<int>(row.state); };
     //: Title of a column: the address of a member of the cluster.
     addColumn({QT_TR_NOOP("Address"), &Row::address});
-    //: Title of a column: whether a member is the leader, and whether the console is connected to it.
-    addColumn({QT_TR_NOOP("Role"), roleText, [](const Row &row) { return row.isLeader ? 0 : (row.isEntry ? 1 : 2); }});
+    const auto roles = [](const Row &row) { return row.roles.join(QStringLiteral(", ")); };
+    //: Title of a column: whether a member is the leader or a voter, and whether the console is connected to it.
+    addColumn({QT_TR_NOOP("Role"), roles});
     //: Title of a column: whether a member is alive.
     addColumn({QT_TR_NOOP("State"), [](const Row &row) { return MemberTexts::state(row.state); }, state});
     //: Title of a column: whether a member has all changes.
@@ -74,21 +75,9 @@ void MemberModel::setStatus(const ClusterStatus &status, const std::function<Nod
 {
     QList<MemberRow> fresh;
     for (const MemberStatus &member : status.members)
-        fresh.append({member, member.id == status.leader, member.id == status.self, status.comparisonOf(member),
+        fresh.append({member, MemberTexts::roles(member, status), status.comparisonOf(member),
                       loadOf ? loadOf(member.id).metrics : std::nullopt});
     m_rows.replace(0, m_rows.size(), std::move(fresh));
-}
-
-QString MemberModel::roleText(const MemberRow &row)
-{
-    //: Of a member: it is the leader of the cluster, and the console is connected to it.
-    if (row.isLeader && row.isEntry)
-        return tr("leader, connected");
-    if (row.isLeader)
-        //: Of a member: it is the leader of the cluster.
-        return tr("leader");
-    //: Of a member: the console is connected to it.
-    return row.isEntry ? tr("connected") : QString();
 }
 
 QString MemberModel::clockText(const MemberRow &row)

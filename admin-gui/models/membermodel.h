@@ -12,8 +12,7 @@ namespace nesoi
 {
 
 struct MemberRow : MemberStatus {
-    bool isLeader = false;
-    bool isEntry = false; ///< The console is connected to this member.
+    QStringList roles{}; ///< MemberTexts::roles()
     Comparison comparison = Comparison::Unknown;
     std::optional<NodeMetrics> metrics{};
 
@@ -38,7 +37,6 @@ public:
 
 private:
     void addMetricsColumns();
-    [[nodiscard]] static QString roleText(const MemberRow &row);
     [[nodiscard]] static QString clockText(const MemberRow &row);
 };
 

@@ -3,6 +3,7 @@
 
 #include "models/membertexts.h"
 
+#include <algorithm>
 #include <cmath>
 
 namespace nesoi
@@ -41,11 +42,40 @@ QString MemberTexts::entry()
     return tr("connected here");
 }
 
+QString MemberTexts::vote(const MemberStatus &member, const ClusterStatus &cluster)
+{
+    if (cluster.voters && cluster.voters->contains(member.id))
+        //: Mark of a node that counts towards the majority
+        return tr("voter");
+    //: Mark of a node that counts towards the majority until the change of the voters is complete
+    return cluster.outgoingVoters.contains(member.id) ? tr("outgoing voter") : QString();
+}
+
+QString MemberTexts::voters(const ClusterStatus &cluster)
+{
+    if (cluster.areVotersChanging)
+        return tr("The last change of the voters is not complete. Keep the former voters running.");
+    if (!cluster.voters)
+        return {};
+    if (cluster.voters->isEmpty())
+        return tr("No voters are declared, so all nodes that have not left count towards the majority.");
+    const auto live = std::ranges::count_if(cluster.members, [&cluster](const MemberStatus &member) {
+        return member.isLive() && cluster.voters->contains(member.id);
+    });
+    //: %1 to %3 are numbers of nodes.
+    return tr("Live voters: %L1 of %L2. A majority needs %L3.")
+        .arg(live)
+        .arg(cluster.voters->size())
+        .arg(cluster.voters->size() / 2 + 1);
+}
+
 QStringList MemberTexts::roles(const MemberStatus &member, const ClusterStatus &cluster)
 {
     QStringList words;
     if (member.id == cluster.leader)
         words << leader();
+    if (const QString text = vote(member, cluster); !text.isEmpty())
+        words << text;
     if (member.id == cluster.self)
         words << entry();
     return words;

@@ -25,7 +25,11 @@ public:
     [[nodiscard]] static QString leader(); ///< Returns "leader".
     /// Returns "connected here", the mark of the member to which the console is connected.
     [[nodiscard]] static QString entry();
-    /// Returns those of leader() and entry() that apply to a member.
+    /// Returns "voter", "outgoing voter" or an empty text.
+    [[nodiscard]] static QString vote(const MemberStatus &member, const ClusterStatus &cluster);
+    /// Returns a sentence that says who counts towards the majority. It is empty if that is unknown.
+    [[nodiscard]] static QString voters(const ClusterStatus &cluster);
+    /// Returns those of leader(), vote() and entry() that apply to a member.
     [[nodiscard]] static QStringList roles(const MemberStatus &member, const ClusterStatus &cluster);
     /// Returns whether the member has all data: "up to date", "lags by 75 s" or "lag unknown". Returns nothing for a
     /// member that is dead or has left.

@@ -7,6 +7,7 @@
 #include "charts/map/clustermap.h"
 #include "charts/plots/nodeplots.h"
 #include "charts/plots/timeplot.h"
+#include "client/transport/clusterparser.h"
 #include "consolefixture.h"
 #include "editing/places.h"
 #include "models/membermodel.h"
@@ -46,6 +47,8 @@ private Q_SLOTS:
     void historyContainsTheSelection();
     void plotsTheLoadOfTheSelectedNode();
     void saysThatTheTokenMayNotReadTheLoad();
+    void showsWhoVotes();
+    void claimsNoVotersThatItDoesNotKnow();
     void comparesTwoNodes();
     void comparesWithThePresentTokenAndCa();
     void showsDeadMembers();
@@ -241,6 +244,39 @@ void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
     QVERIFY(showsText(page, u"Your token does not have permission to read /metrics."_s));
     QVERIFY(click(page, u"useAnotherToken"_s));
     QVERIFY(openDialog<SignInDialog>(window));
+}
+
+void MembersPageTest::showsWhoVotes()
+{
+    Shown shown(4);
+    ConsoleFixture &fixture = shown.fixture();
+    QVERIFY(shown.isReady());
+    QVERIFY(showsText(shown.page(), u"No voters are declared"_s));
+    const QByteArrayList ids{fixture.memberId(0), fixture.memberId(1), fixture.memberId(2)};
+    const QByteArray voters = R"({"voters": [")" + ids.join(R"(", ")") + R"("]})";
+    QVERIFY(waitFor([&] { return RestClient(fixture.node(0).port()).put("/cluster/voters", voters).status == 202; }));
+    QVERIFY(waitFor([&] { return showsText(shown.page(), u"Live voters: 3 of 3. A majority needs 2."_s); }));
+    for (int node = 0; node < 4; ++node)
+        QCOMPARE(shown.cell(node, MemberModel::Role).contains(u"voter"_s), node < 3);
+    fixture.node(2).kill();
+    QVERIFY(waitFor([&] { return showsText(shown.page(), u"Live voters: 2 of 3."_s); }));
+    shown.clickRow(2);
+    QVERIFY(!shown.button(u"removeNode"_s).isVisible());
+    fixture.picture(u"members-voters"_s);
+    shown.showTab(MembersPage::MapTab);
+    fixture.picture(u"members-voters-map"_s);
+}
+
+void MembersPageTest::claimsNoVotersThatItDoesNotKnow()
+{
+    const auto parse = [](const QByteArray &fields) {
+        return parseClusterStatus(R"({"self": {"id": "a"}, "members": [{"id": "a"}])" + fields + '}').value();
+    };
+    const ClusterStatus old = parse({});
+    QVERIFY(MemberTexts::voters(old).isEmpty() && MemberTexts::vote(old.members.first(), old).isEmpty());
+    const ClusterStatus unset = parse(R"(, "voters": [], "voters_changing": true, "voters_outgoing": ["a"])");
+    QVERIFY(MemberTexts::voters(unset).contains(u"not complete"_s));
+    QCOMPARE(MemberTexts::vote(unset.members.first(), unset), u"outgoing voter"_s);
 }
 
 void MembersPageTest::comparesTwoNodes()

@@ -46,6 +46,14 @@ MemberStatus parseMember(const QJsonObject &object)
     return member;
 }
 
+QList<QByteArray> parseMemberIds(const QJsonValue &array)
+{
+    QList<QByteArray> ids;
+    for (const QString &id : array.toVariant().toStringList())
+        ids << id.toLatin1();
+    return ids;
+}
+
 } // namespace
 
 std::optional<ClusterStatus> parseClusterStatus(const QByteArray &json)
@@ -64,6 +72,10 @@ std::optional<ClusterStatus> parseClusterStatus(const QByteArray &json)
     status.isOpen = object.value("open"_L1).toBool();
     status.isCutOff = object.value("cut_off"_L1).toBool();
     status.isStale = object.value("stale"_L1).toBool();
+    if (object.contains("voters"_L1))
+        status.voters = parseMemberIds(object.value("voters"_L1));
+    status.outgoingVoters = parseMemberIds(object.value("voters_outgoing"_L1));
+    status.areVotersChanging = object.value("voters_changing"_L1).toBool();
     std::ranges::sort(status.members, {}, &MemberStatus::id);
     return status;
 }

@@ -54,6 +54,10 @@ struct ClusterStatus {
     bool isOpen = false; ///< The node has no cluster key, so everybody may read and change everything.
     bool isCutOff = false; ///< The node sees no majority of the members, or has never met its seeds.
     bool isStale = false; ///< The disk of the node refuses writes, or the node is catching up with the others.
+    /// Ids of the declared voters. Empty: none are declared. Nothing: the node is too old to say.
+    std::optional<QList<QByteArray>> voters{};
+    QList<QByteArray> outgoingVoters{}; ///< They count until the change that takes their vote is complete.
+    bool areVotersChanging = false;
 
     [[nodiscard]] bool mayBeOutdated() const { return isCutOff || isStale; }
 

@@ -78,6 +78,7 @@ MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget
     , m_remove(named("removeNode", new QAction(symbol(u"remove"_s), {}, this)))
     , m_title(new Label(Label::Rank::Title, this))
     , m_hint(new Label(Label::Rank::Hint, this))
+    , m_voters(new Label(Label::Rank::Hint, this))
     , m_map(named("map", new ClusterMap(this)))
     , m_model(new MemberModel(this))
     , m_sorted(new QSortFilterProxyModel(this))
@@ -136,7 +137,8 @@ void MembersPage::createLayout()
     addTab({m_loadState, {m_plots, 1}});
 
     auto *notice = new RightsNotice(m_context.client, "/metrics", this);
-    boxColumn(12, {boxRow(12, {{boxColumn(4, {m_title, m_hint}), 2}, {notice, 1}}), {m_tabs, 1}, m_detail}, this)
+    boxColumn(12, {boxRow(12, {{boxColumn(4, {m_title, m_hint, m_voters}), 2}, {notice, 1}}), {m_tabs, 1}, m_detail},
+              this)
         ->setContentsMargins(20, 16, 20, 16);
     onEvents(*this, {QEvent::FocusIn},
              [this] { m_tabs->currentIndex() == TableTab ? m_table->setFocus() : m_tabs->setFocus(); });
@@ -240,7 +242,9 @@ void MembersPage::showProblems()
     const QString obstacle = RemoveNodeDialog::obstacle(m_context.client);
     if (isDead && !obstacle.isEmpty())
         lines << obstacle;
-    m_remove->setVisible(isDead && obstacle.isEmpty() && m_context.client.isOnline());
+    // The cluster refuses to remove a voter. The status says how to hand its vote over.
+    const bool isVoter = member != nullptr && !MemberTexts::vote(*member, m_context.client.status()).isEmpty();
+    m_remove->setVisible(isDead && !isVoter && obstacle.isEmpty() && m_context.client.isOnline());
     m_detail->setHints(lines);
 }
 
@@ -328,6 +332,7 @@ void MembersPage::retranslate()
                         //: %1 is the name of a cluster, %2 the address of the node to which the console is connected.
                         : tr("Cluster “%1”, as %2 sees it")
                               .arg(client.status().cluster, MemberTexts::isolated(client.state().node.toText())));
+    m_voters->showText(MemberTexts::voters(client.status()));
     //: Connects the console to the selected node of the cluster.
     m_connectHere->setText(tr("Connect to this &Node"));
     //: Compares the data of the selected node with that of the node to which the console is connected.

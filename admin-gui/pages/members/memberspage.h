@@ -69,6 +69,7 @@ private:
     QAction *m_remove;
     Label *m_title;
     Label *m_hint;
+    Label *m_voters;
     ClusterMap *m_map;
     MemberModel *m_model;
     QSortFilterProxyModel *m_sorted;
