@@ -19,6 +19,7 @@
 #include "pages/search/hitmodel.h"
 #include "pages/search/searchpage.h"
 #include "pagewindow.h"
+#include "planreview.h"
 #include "reservedport.h"
 #include "restclient.h"
 #include "shell/banner/bannerstack.h"
@@ -64,6 +65,7 @@ private Q_SLOTS:
     void keepsTheLastStateWhileOffline();
     void disconnects();
     void draftsAreNotKeptForAnotherCluster();
+    void undoesTheLastChangeByKeyboard();
     void productionIsMarkedAndReadOnly();
     void windowsShowDifferentClusters();
     void webHookFormFitsBelowBanners();
@@ -306,6 +308,38 @@ void ConsoleTest::draftsAreNotKeptForAnotherCluster()
     QVERIFY(fixture.waitUntil([&] { return editor.base().has_value(); }));
     QVERIFY(editor.json().text().contains("production"));
     QVERIFY(!editor.isEdited());
+}
+
+void ConsoleTest::undoesTheLastChangeByKeyboard()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/shop", applicationBody("shop", "1")) && fixture.connect());
+    MainWindow &window = fixture.console().window();
+    window.open({pageId::applications, u"/app/shop"_s});
+    ResourceEditor &editor = window.findChild<ApplicationsPage *>()->browser().editor();
+    QVERIFY(fixture.waitUntil([&] { return editor.base().has_value(); }));
+    const auto stored = [&] { return RestClient(fixture.node(0).port()).get("/app/shop/config").body.trimmed(); };
+    const auto change = [&] {
+        editor.json().replaceText(applicationBody("shop", "2"));
+        return click(editor, u"save"_s) && PlanReview(window).send() && stored() == "2";
+    };
+    QVERIFY(change());
+    window.activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(&window, testPatienceMs));
+    QTest::keyClick(&window, Qt::Key_Escape);
+    QCOMPARE(window.banners().count(), 0);
+    CodePane &pane = editor.json().acting().pane();
+    pane.setFocus();
+    QTest::keyClick(&pane, Qt::Key_Z, Qt::ControlModifier | Qt::AltModifier);
+    QVERIFY(PlanReview(window).send());
+    QCOMPARE(stored(), "1");
+    const auto *undo = window.findChild<QAction *>(u"undoLastChange"_s);
+    QVERIFY(!undo->isEnabled());
+
+    QTRY_VERIFY(!editor.isEdited() && editor.json().text().contains("\"config\": 1"));
+    QVERIFY(change() && undo->isEnabled());
+    Q_EMIT window.disconnectRequested();
+    QVERIFY(!undo->isEnabled());
 }
 
 void ConsoleTest::productionIsMarkedAndReadOnly()

@@ -481,6 +481,11 @@ void IdentityTest::saysThatTheTokenHasExpired()
     QVERIFY(dialog && showsText(*dialog, u"Your token has expired"_s));
     QVERIFY(fixture.isBannerShown(u"Your token has expired"_s));
     QVERIFY(!button(fixture.window(), u"connectionChip"_s)->toolTip().contains(u"Offline"));
+
+    // A new connection has never read the token's expiry, so only the node can tell.
+    ClusterClient client;
+    client.connectLike(fixture.client(), fixture.client().credentials());
+    QTRY_VERIFY(client.state().hasTokenExpired);
 }
 
 void IdentityTest::offersToUseHttps()

@@ -48,6 +48,7 @@ void postWithUndo(const PlanTarget &target, Banner banner, const Plan &undo)
     // The banner stays if the user cancels the review.
     banner.actions = {{undo.isUndo ? PlanDialog::tr("Undo…") : PlanDialog::tr("Redo…"),
                        [target, undo] { review(target, undo, *target.banners.window()); }, false}};
+    banner.offersUndo = undo.isUndo;
     postForCluster(target, banner);
 }
 

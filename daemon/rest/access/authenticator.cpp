@@ -87,7 +87,9 @@ Result<TokenPointer, Problem> Authenticator::findToken(const Request &request, c
     }
     if (isValid(m_lastToken.get()))
         return m_lastToken;
-    return unknownToken();
+    Problem expired = unknownToken();
+    expired.subtype = "token-expired";
+    return expired;
 }
 
 QByteArray Authenticator::findName(const QByteArray &authorization) const
