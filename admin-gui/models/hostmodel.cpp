@@ -31,6 +31,19 @@ QStringList endpointTexts(const QByteArray &endpoints)
     return texts;
 }
 
+QString usedVersionsText(const HostRow &row)
+{
+    QStringList texts;
+    for (const ApplicationUse &use : row.uses) {
+        const QString text = QString::fromLatin1(use.application) + u": "_s + versionNameText(use.version);
+        //: About a host. %1: such as "shop: 3f9c2ab"; %2: the name of a later version.
+        texts << (use.refusedVersion > use.version
+                      ? HostModel::tr("%1 (refused %2)").arg(text, versionNameText(use.refusedVersion))
+                      : text);
+    }
+    return texts.join(u"; "_s);
+}
+
 QString usedVersionsToolTip(const QList<ApplicationUse> &uses)
 {
     const auto origin = [](qint64 version) { return u"%1 (%2)"_s.arg(timeText(version), versionNameText(version)); };
@@ -93,25 +106,14 @@ QString masterClaimToolTip(const HostRow &row)
 
 } // namespace
 
-HostModel::HostModel(const SortedTable<HostRow> &table, const SortedTable<ApplicationRow> &applications,
-                     QObject *parent)
+HostModel::HostModel(const SortedTable<HostRow> &table, QObject *parent)
     : RowModel(parent)
     , m_hosts(table)
-    , m_applications(applications)
 {
     addColumns();
     connect(&table, &TableSignals::inserted, this, &HostModel::updateRows);
     connect(&table, &TableSignals::changed, this, &HostModel::updateRows);
     connect(&table, &TableSignals::aboutToRemove, this, &HostModel::removeHosts);
-    // A change of an application can make hosts old. One signal stands for all changes of an import.
-    auto *soon = new QTimer(this);
-    soon->setSingleShot(true);
-    for (const auto signal : {&TableSignals::inserted, &TableSignals::changed, &TableSignals::removed})
-        connect(&applications, signal, soon, qOverload<>(&QTimer::start));
-    connect(soon, &QTimer::timeout, this, [this] {
-        if (rowCount() > 0)
-            Q_EMIT dataChanged(index(0, Configuration), index(rowCount() - 1, Configuration));
-    });
 }
 
 void HostModel::addColumns()
@@ -136,11 +138,10 @@ void HostModel::addColumns()
                .text = [](const Row &row) { return row.ttl > 0 ? durationText(row.ttl) : QString(); },
                .sortKey = &Row::ttl,
                .isNumber = true});
-    //: Title of a column: which versions of which applications a host uses, such as "shop: current".
-    addColumn({.title = QT_TR_NOOP("Configuration"),
-               .text = [this](const Row &row) { return versionsText(row); },
-               .toolTip = [](const Row &row) { return usedVersionsToolTip(row.uses); },
-               .isAge = true});
+    //: Title of a column: which versions of which applications a host uses, such as "shop: 3f9c2ab".
+    addColumn({.title = QT_TR_NOOP("Configuration"), .text = usedVersionsText, .toolTip = [](const Row &row) {
+                   return usedVersionsToolTip(row.uses);
+               }});
     //: Title of a column: when the host was last changed or sent its last heartbeat.
     addAgeColumn(QT_TR_NOOP("Updated"), &Row::updatedAt);
     //: Title of a column: the service to which a host belongs.
@@ -179,59 +180,6 @@ void HostModel::updateRows(qsizetype first, qsizetype last)
 void HostModel::removeHosts(qsizetype first, qsizetype last)
 {
     m_rows.remove(m_rows.lowerBound(m_hosts.at(first).key()), upperBound(m_rows, m_hosts.at(last).key()) - 1);
-}
-
-QVariant HostModel::data(const QModelIndex &index, int role) const
-{
-    if (role == StateRole && index.column() == Configuration && livenessOf(at(index.row())) == State::Alive)
-        return static_cast<int>(versionStateOf(at(index.row())));
-    return RowModel::data(index, role);
-}
-
-qint64 HostModel::currentVersion(const ApplicationUse &use) const
-{
-    const qsizetype row = m_applications.find(use.application);
-    return row < 0 ? 0 : m_applications.at(row).updatedAt;
-}
-
-HostModel::State HostModel::versionStateOf(const HostRow &row) const
-{
-    State state = State::Alive;
-    for (const ApplicationUse &use : row.uses) {
-        const qint64 current = currentVersion(use);
-        if (use.version < current)
-            return State::Behind;
-        if (current != 0 && use.version > current)
-            state = State::Trying;
-    }
-    return state;
-}
-
-QString HostModel::versionText(const ApplicationUse &use) const
-{
-    const qint64 current = currentVersion(use);
-    if (use.refusedVersion > use.version)
-        //: Of a host: it uses the current version of a configuration, and has refused the change of a rollout.
-        return current != 0 && use.version == current ? tr("current, refused the change")
-                                                      //: Of a host: it has refused a new version of a configuration.
-                                                      : tr("refused");
-    if (current == 0)
-        return ageText(use.version, nowMicroseconds());
-    if (use.version == current)
-        //: Of a host: it uses the current version of a configuration.
-        return tr("current");
-    //: Of a host: it uses an old version of a configuration.
-    return use.version < current ? tr("old")
-                                 //: Of a host: it tries the new configuration of a rollout.
-                                 : tr("trying");
-}
-
-QString HostModel::versionsText(const HostRow &row) const
-{
-    QStringList texts;
-    for (const ApplicationUse &use : row.uses)
-        texts << QString::fromLatin1(use.application) + u": "_s + versionText(use);
-    return texts.join(u"; "_s);
 }
 
 bool HostModel::matches(int row, QByteArrayView folded) const

@@ -276,6 +276,8 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
     const EntryDetails details{entry.details};
     const QString checkNetwork = tr("Check that the nodes are running and can reach each other.");
     const QString checkDisk = tr("Check the free disk space and the node's log.");
+    if (entry.type == StatusType::NodeDead && entry.details.contains(u"voter"))
+        return {{tr("The node is dead."), tr("Start it, or hand its vote over with nesoi voters set.")}};
     if (entry.type == StatusType::NodeDead)
         return {{tr("The node is dead."), tr("Start it again, or remove it from the cluster.")}};
     if (entry.type == StatusType::NodeLeft)

@@ -4,6 +4,7 @@
 #include "models/versionmodel.h"
 
 #include "client/catalog/rowparser.h"
+#include "config/values/secretreferences.h"
 #include "models/hostmodel.h"
 #include "models/statustexts.h"
 
@@ -53,8 +54,13 @@ QString versionKeysText(const ShownVersion &version)
     if (version.keys.isEmpty() && !version.hasAllKeys)
         //: It is not known which keys a change has changed.
         return VersionModel::tr("(not known)");
-    return version.keys.mid(0, maxShown).join(u", "_s)
-        + (version.keys.size() > maxShown || !version.hasAllKeys ? u", …"_s : QString());
+    QStringList keys = version.keys.mid(0, maxShown);
+    for (QString &key : keys) {
+        if (key.section(u'.', 0, 0) == QLatin1StringView(secretPinsMember) && key.contains(u'.'))
+            //: Among the keys that a change has changed. %1: name of a secret.
+            key = VersionModel::tr("secret %1").arg(key.section(u'.', 1));
+    }
+    return keys.join(u", "_s) + (version.keys.size() > maxShown || !version.hasAllKeys ? u", …"_s : QString());
 }
 
 std::optional<ShownVersion> parseVersion(const QJsonObject &object)

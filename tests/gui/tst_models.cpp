@@ -137,8 +137,7 @@ void ModelsTest::modelsFollowTheirTables()
 void ModelsTest::hostModelContainsOneService()
 {
     SortedTable<HostRow> table;
-    const SortedTable<ApplicationRow> applications;
-    HostModel model(table, applications);
+    HostModel model(table);
     const QAbstractItemModelTester tester(&model, fatal);
     model.setScope({.service = "web"});
     table.put(
@@ -173,8 +172,7 @@ void ModelsTest::hostModelContainsOneService()
 void ModelsTest::hostModelContainsAllExpiredHosts()
 {
     SortedTable<HostRow> table;
-    const SortedTable<ApplicationRow> applications;
-    HostModel model(table, applications);
+    HostModel model(table);
     const QAbstractItemModelTester tester(&model, fatal);
     const auto services = [&model] { return column(model, HostModel::Service); };
     table.put({.service = "a", .name = "x", .isAlive = false});
@@ -201,10 +199,8 @@ void ModelsTest::hostModelContainsAllExpiredHosts()
 void ModelsTest::hostModelShowsLabelsAndVersions()
 {
     const auto time = [](char second) { return QByteArray("2026-10-31 13:15:0") + second + ".000000"; };
-    SortedTable<ApplicationRow> applications;
-    applications.put({"shop", *parseTime(time('2'))});
     SortedTable<HostRow> table;
-    HostModel model(table, applications);
+    HostModel model(table);
     const QAbstractItemModelTester tester(&model, fatal);
     model.setScope({.service = "web"});
     const auto put = [&](const QByteArray &name, char used, const QByteArray &more = {}) {
@@ -221,19 +217,11 @@ void ModelsTest::hostModelShowsLabelsAndVersions()
     table.put(*parseHostRow("web", R"({"name": "other", "using": {"/app/shop": "not a time"}})"));
 
     QCOMPARE(std::ranges::count_if(table.rows(), [](const HostRow &row) { return row.useOf("shop") != nullptr; }), 5);
+    const auto name = [&time](char second) { return versionNameText(*parseTime(time(second))); };
+    const auto uses = [&name](char second) { return u"shop: %1"_s.arg(name(second)); };
+    const auto refuses = [&](char second) { return u"%1 (refused %2)"_s.arg(uses(second), name('3')); };
     QCOMPARE(column(model, HostModel::Configuration),
-             (QStringList{u"shop: current"_s,
-                          u"shop: old"_s,
-                          u"shop: trying"_s,
-                          u"shop: current, refused the change"_s,
-                          u"shop: refused"_s,
-                          {}}));
-    const auto stateOf = [&model](int row) {
-        return HostModel::State(model.index(row, HostModel::Configuration).data(TableModel::StateRole).toInt());
-    };
-    using enum HostModel::State;
-    QVERIFY((QList{stateOf(0), stateOf(1), stateOf(2), stateOf(3), stateOf(4)}
-             == QList{Alive, Behind, Trying, Alive, Behind}));
+             (QStringList{uses('2'), uses('1'), uses('3'), refuses('2'), refuses('1'), {}}));
     QVERIFY(
         model.index(3, HostModel::Configuration).data(Qt::ToolTipRole).toString().contains(u"exited with code 7"_s));
     QVERIFY(instanceFailureText({.cause = HostCause::Secret, .detail = "No access to db."}).endsWith(u"access to db."));
@@ -241,19 +229,13 @@ void ModelsTest::hostModelShowsLabelsAndVersions()
     QVERIFY(model.matches(0, "canary") && !model.matches(1, "canary"));
     for (const int role : {Qt::DisplayRole, Qt::ToolTipRole})
         QCOMPARE(model.index(0, HostModel::Endpoints).data(role).toString(), u"db: postgres://ci:***@db/"_s);
-
-    QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
-    applications.put({"shop", *parseTime(time('4'))});
-    QVERIFY(changed.wait(60'000));
-    QCOMPARE(column(model, HostModel::Configuration).first(), u"shop: old"_s);
 }
 
 void ModelsTest::hostModelFollowsALargeService()
 {
     constexpr int hosts = 10'000;
     SortedTable<HostRow> table;
-    const SortedTable<ApplicationRow> applications;
-    HostModel model(table, applications);
+    HostModel model(table);
     model.setScope({.service = "web"});
     QList<HostRow> rows;
     for (int i = 0; i < hosts; ++i)

@@ -5,12 +5,14 @@
 #include "config/instances/patches.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
+#include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
 #include "editor/pane/secretcover.h"
 #include "editor/text/changeset.h"
 #include "editor/text/versionpair.h"
+#include "pages/applications/applicationspage.h"
 #include "pagewindow.h"
 #include "planreview.h"
 #include "rejectingproxy.h"
@@ -60,9 +62,10 @@ struct Fixture : PageWindow {
     }
     [[nodiscard]] bool open()
     {
-        editor = new ResourceEditor(context);
-        show(editor);
-        editor->open(shop);
+        auto *page = new ApplicationsPage(context);
+        show(page);
+        page->select(u"/app/shop"_s);
+        editor = &page->browser().editor();
         return waitFor([this] { return editor->base().has_value(); });
     }
     [[nodiscard]] JsonEditor &file() const { return editor->views().configuration()->json(); }

@@ -29,6 +29,7 @@ InstanceRow InstanceRow::parse(const QJsonObject &object, const QByteArray &appl
                     .isTrusted = use[u"trusted"].toBool(),
                     .version = time(use[u"version"]),
                     .storedVersion = time(use[u"stored_version"]),
+                    .refusedVersion = time(use[u"refused"][u"version"]),
                     .refusal = parseHostFailure(use[u"refused"].toObject()),
                     .turn = parseEnumName<TurnState>(turnStateNames, text(use[u"turn"]))};
     if (const auto *status = std::ranges::find(versionStatusNames, text(use[u"status"]));

@@ -33,7 +33,8 @@ struct InstanceRow {
     std::optional<VersionStatus> status{};
     qint64 version = 0; ///< 0: it has none.
     qint64 storedVersion = 0;
-    RolloutHost refusal{}; ///< Why the status is Refused.
+    qint64 refusedVersion = 0; ///< The last one that it has refused.
+    RolloutHost refusal{};
     std::optional<TurnState> turn{};
 
     /// application: its path.

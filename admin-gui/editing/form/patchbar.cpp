@@ -76,6 +76,8 @@ PatchBar::PatchBar(CodePane &pane, QWidget *parent)
 
 void PatchBar::setInstances(const Instances &instances)
 {
+    if (m_instances == instances)
+        return;
     const PatchCombination before = chosenPatches();
     m_instances = instances;
     if (isInstanceChosen() && !instances.contains(m_choice))
@@ -87,10 +89,7 @@ void PatchBar::setInstances(const Instances &instances)
 
 PatchCombination PatchBar::chosenPatches() const
 {
-    PatchCombination labels;
-    for (const QString &label : m_instances.value_or(Instances()).value(m_choice))
-        labels.push_back(label.toStdString());
-    return patchNames(labels, m_choice.section(u'/', -1).toStdString());
+    return patchNames(m_instances.value_or(Instances()).value(m_choice), m_choice.section(u'/', -1).toStdString());
 }
 
 void PatchBar::showDocument(const QByteArray &document, bool losesLayout)
@@ -135,8 +134,10 @@ void PatchBar::showChoices()
 {
     const Instances instances = m_instances.value_or(Instances());
     QStringList choices = m_patchNames;
-    for (const QStringList &labels : instances)
-        choices << labels;
+    for (const QByteArrayList &labels : instances) {
+        for (const QByteArray &label : labels)
+            choices << QString::fromUtf8(label);
+    }
     if (!m_choice.isEmpty() && !isInstanceChosen())
         choices << m_choice; // The user may have emptied its patch.
     setVisible(m_instances && !choices.isEmpty() && (m_allowsPatches || !m_choice.isEmpty()));

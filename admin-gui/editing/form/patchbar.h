@@ -5,6 +5,7 @@
 
 #include "config/instances/patches.h"
 
+#include <QByteArrayList>
 #include <QMap>
 #include <QWidget>
 
@@ -25,7 +26,7 @@ class PatchBar : public QWidget
     Q_OBJECT
 
 public:
-    using Instances = QMap<QString, QStringList>; ///< Their labels, by names such as "shop/web1".
+    using Instances = QMap<QString, QByteArrayList>; ///< Their labels, by names such as "shop/web1".
 
     PatchBar(CodePane &pane, QWidget *parent); ///< pane: lives as long as this object.
 

@@ -3,12 +3,9 @@
 
 #include "editing/resource/resourceeditor.h"
 
-#include "client/catalog/catalog.h"
 #include "client/jobs/applicationfile.h"
 #include "client/transport/clusterclient.h"
-#include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
-#include "editing/form/patchbar.h"
 #include "editing/places.h"
 #include "editing/resource/editorhints.h"
 #include "editing/resource/policylock.h"
@@ -24,8 +21,6 @@
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <QMenu>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -46,7 +41,6 @@ namespace
 constexpr auto bannerLifetime = 4s; // How long messages such as "Copied" are shown.
 // The previous resource stays visible for this time while the next one is read. This avoids flicker.
 constexpr auto loadingDelay = 250ms;
-constexpr auto instancesDelay = 2s; // After a change of the hosts, the instances are read again within this time.
 
 QString textOf(const ResourcePath &path)
 {
@@ -83,15 +77,6 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     connect(m_lock, &PolicyLock::changed, this, [this] {
         enableActions();
         Q_EMIT policyChanged(m_lock->needsApproval());
-    });
-    m_instancesTimer.setSingleShot(true);
-    connect(&m_instancesTimer, &QTimer::timeout, this, &ResourceEditor::readInstances);
-    connect(this, &ResourceEditor::pathChanged, this, &ResourceEditor::readInstances);
-    connect(action(Action::Reload), &QAction::triggered, this, &ResourceEditor::readInstances);
-    onEvents(*this, {QEvent::Show}, [this] { readInstances(); });
-    connect(&context.catalog, &Catalog::countsChanged, this, [this] {
-        if (isVisible() && !m_instancesTimer.isActive())
-            m_instancesTimer.start(instancesDelay);
     });
     m_loadingTimer.setSingleShot(true);
     connect(&m_loadingTimer, &QTimer::timeout, this, &ResourceEditor::showState);
@@ -219,8 +204,6 @@ void ResourceEditor::open(const ResourcePath &path)
     m_header->setName(QString::fromLatin1(path.name()), textOf(path));
     json().setTextName(tr("JSON of %1").arg(textOf(path)));
     m_session->open(path);
-    if (ConfigEditor *configuration = m_document->configuration())
-        configuration->patchBar().setInstances({});
     Q_EMIT pathChanged();
 }
 
@@ -228,24 +211,6 @@ void ResourceEditor::close()
 {
     m_session->open(std::nullopt);
     Q_EMIT pathChanged();
-}
-
-/// Compat(0.4.0): Such nodes have no list of instances, so only the labels of the patches are offered.
-void ResourceEditor::readInstances()
-{
-    m_instancesRequest.cancel();
-    if (!path() || path()->kind() != ResourceKind::Application)
-        return;
-    const ApiRequest request{.path = "/instances", .query = {{"path", path()->text()}}};
-    m_instancesRequest = m_context.client.send(request, this, [this](const ApiResponse &response) {
-        const QJsonArray list = QJsonDocument::fromJson(response.body)["instances"_L1].toArray();
-        PatchBar::Instances instances;
-        for (const QJsonValue instance : list)
-            instances[instance["host"_L1].toString().section(u'/', 2)]
-                = instance["labels"_L1].toVariant().toStringList();
-        if (response.status == 200)
-            m_document->configuration()->patchBar().setInstances(instances);
-    });
 }
 
 void ResourceEditor::selectHit(const Place &place)

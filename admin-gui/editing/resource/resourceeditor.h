@@ -92,7 +92,6 @@ private:
     void copyCurl(bool writes);
     void copy(const QString &text, const QString &what);
     void followSchema();
-    void readInstances();
     [[nodiscard]] EditSession &shown() const;
     void showState();
     void showNothing();
@@ -100,8 +99,6 @@ private:
     PageContext &m_context;
     std::array<QAction *, actionCount> m_actions{};
     QTimer m_loadingTimer; ///< While it runs, the previous resource stays visible.
-    QTimer m_instancesTimer; ///< Limits how often the instances of an application are read.
-    RequestHandle m_instancesRequest;
     TextHit m_hit; ///< To be selected when the resource has been read.
     bool m_wasEdited = false;
     QString m_hintTitle;

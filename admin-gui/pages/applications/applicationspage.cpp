@@ -5,7 +5,9 @@
 
 #include "client/transport/clusterclient.h"
 #include "config/formats/format.h"
+#include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
+#include "editing/form/patchbar.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/fileintake.h"
@@ -72,7 +74,13 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     auto *instances = new InstanceModel(m_context, editor, *watch);
     new InstancesLine(editor, *instances);
     QWidget *schemaTab = editor.addSchemaTab(proposedSchemaText);
-    m_rollout = new RolloutView(m_context, editor, *watch);
+    m_rollout = new RolloutView(m_context, editor, *watch, *instances);
+    connect(instances, &InstanceModel::changed, this, [instances, &editor] {
+        PatchBar::Instances labels;
+        for (const InstanceRow &row : instances->rows())
+            labels.insert(row.name, row.labels);
+        editor.views().configuration()->patchBar().setInstances(labels);
+    });
     m_instances = new InstancesTab(m_context, editor, *instances, *m_rollout);
     connect(&m_rollout->watch(), &RolloutWatch::changed, this, [this, &editor, schemaTab] {
         // Compat(0.1.0): a node without rollouts has no schemas either.

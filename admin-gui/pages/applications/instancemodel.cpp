@@ -95,10 +95,19 @@ void InstanceModel::refresh()
         row.site = waves.entries.empty() ? QString::fromUtf8(row.labels.value(0))
                                          : QString::fromStdString(waves.siteOf(row.labels).label);
     std::ranges::sort(fresh, {}, &InstanceRow::key);
+    m_rowsByName.clear();
+    for (qsizetype row = 0; row < fresh.size(); ++row)
+        m_rowsByName.insert(fresh.at(row).name, row);
     m_rows.replace(0, m_rows.size(), std::move(fresh));
     if (rowCount() > 0) // Sites also depend on the row above, and patches on the application.
         Q_EMIT dataChanged(index(0, Site), index(rowCount() - 1, Patches));
     Q_EMIT changed();
+}
+
+const InstanceRow *InstanceModel::find(QByteArrayView host) const
+{
+    const qsizetype row = m_rowsByName.value(QString::fromLatin1(host).section(u'/', 2), -1);
+    return row < 0 ? nullptr : &at(int(row));
 }
 
 int InstanceModel::count(const std::function<bool(const InstanceRow &)> &condition) const

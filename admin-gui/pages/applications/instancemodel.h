@@ -30,6 +30,7 @@ public:
     /// Counts the instances that are meant to serve, and for which a condition holds.
     [[nodiscard]] int count(const std::function<bool(const InstanceRow &)> &condition) const;
     [[nodiscard]] int count(VersionStatus status) const;
+    [[nodiscard]] const InstanceRow *find(QByteArrayView host) const; ///< host: its path. Null if it is not listed.
     [[nodiscard]] int total() const { return count(&InstanceRow::counts); }
     [[nodiscard]] const AttentionReport &report() const { return m_watch.report(); }
     [[nodiscard]] bool hasPatches() const;
@@ -49,6 +50,7 @@ private:
     const PolicyWatch &m_policies;
     const RolloutWatch &m_rollout;
     StatusWatch m_watch;
+    QHash<QString, qsizetype> m_rowsByName;
     QByteArray m_path; ///< Of the application.
     ConfigValue m_document; ///< Null if the stored version cannot have patches.
 };

@@ -3,34 +3,29 @@
 
 #include "pages/applications/rolloutsteps.h"
 
-#include "client/catalog/catalog.h"
-#include "client/transport/timeparser.h"
 #include "editing/plan/planeffects.h"
 #include "models/agetext.h"
+#include "pages/applications/instancemodel.h"
 #include "pages/applications/rollouttexts.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/theme.h"
 
-#include <QJsonDocument>
-#include <QJsonValue>
 #include <QProgressBar>
 #include <QSet>
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
-#include <utility>
 
 namespace nesoi
 {
 
 using namespace Qt::StringLiterals;
 
-RolloutStepBars::RolloutStepBars(PageContext &context, QWidget *parent)
+RolloutStepBars::RolloutStepBars(const InstanceModel &instances, QWidget *parent)
     : QWidget(parent)
-    , m_context(context)
+    , m_instances(instances)
     , m_row(boxRow(6, {}))
     , m_countdown(named("countdown", new Label(Label::Rank::Body, this)))
 {
@@ -60,7 +55,7 @@ void RolloutStepBars::setRollout(const Rollout &rollout)
     if (rollout.state == RolloutState::TakenBack)
         current = theme.bad;
     const SiteIndex index(rollout.waves);
-    const std::set<QString> lost = lostSites(rollout, m_context.catalog.hosts());
+    const std::set<QString> lost = lostSites(rollout, m_instances);
     for (int step = 1; step <= count; ++step) {
         const std::vector<ResourcePath> &hosts = rollout.steps[size_t(step - 1)];
         std::set<QString> sites;
@@ -112,43 +107,31 @@ void RolloutStepBars::showCaption(int step, int instances, const QString &sites)
 double RolloutStepBars::showCurrentStep(const Rollout &rollout)
 {
     const QSet<QByteArray> leftOut = hostsLeftOut(rollout);
-    const SortedTable<HostRow> &hosts = m_context.catalog.hosts();
-    std::vector<const HostRow *> ready;
+    size_t ready = 0;
     size_t missing = 0;
-    bool isKnown = m_context.catalog.progress().isComplete;
+    qint64 bakeStart = 0;
     for (size_t step = 0; step < size_t(rollout.step); ++step) {
         for (const ResourcePath &path : rollout.steps[step]) {
+            const InstanceRow *instance = m_instances.find(path.text());
             if (leftOut.contains(path.text()))
                 continue;
-            const qsizetype row = hosts.find({path.collection().name(), path.name()});
-            const ApplicationUse *use = row < 0 ? nullptr : hosts.at(row).useOf(rollout.candidate.path.name());
-            isKnown = isKnown && (row >= 0 || m_context.client.readable(path.text()) == Readable::All);
-            if (use && use->version == rollout.startedAt && !hosts.at(row).isExpired())
-                ready.push_back(&hosts.at(row));
-            else
-                ++missing;
+            const bool isReady = instance && instance->serves() && instance->version == rollout.startedAt;
+            ++(isReady ? ready : missing);
+            bakeStart = std::max(bakeStart, isReady ? instance->since : 0);
         }
     }
-    const std::pair step(rollout.startedAt, rollout.step);
-    if (std::exchange(m_step, step) != step || missing > 0) {
-        m_request.cancel();
-        m_newestHost = 0;
-        m_bakeStart.reset();
-    }
-    if (!isKnown) {
+    const AttentionReport &report = m_instances.report();
+    if (report.phase != AttentionReport::Phase::Read || (missing > 0 && !report.gaps.isEmpty())) {
         m_countdown->setText(tr("The progress of this step is not known, because not all of its hosts were read."));
         return 0;
     }
-    if (missing == 0 && !ready.empty())
-        readBakeStart(ready);
     // The first half of a bar stands for the instances, and the second one for the bake.
-    if (!m_bakeStart) {
-        m_countdown->setText(tr("Instances that are healthy with the change: %L1 of %L2.")
-                                 .arg(ready.size())
-                                 .arg(ready.size() + missing));
+    if (missing > 0 || ready == 0) {
+        m_countdown->setText(
+            tr("Instances that are healthy with the change: %L1 of %L2.").arg(ready).arg(ready + missing));
         return std::max(0.0, 1 - double(missing) / double(rollout.steps[size_t(rollout.step - 1)].size())) / 2;
     }
-    const qint64 left = std::min(*m_bakeStart + rollout.bake - nowMicroseconds(), rollout.bake);
+    const qint64 left = std::min(bakeStart + rollout.bake - nowMicroseconds(), rollout.bake);
     if (left <= 0) {
         m_countdown->setText(tr("Waiting for the leader to confirm the step."));
         return 1;
@@ -158,27 +141,6 @@ double RolloutStepBars::showCurrentStep(const Rollout &rollout)
     //: %1: a duration, such as "30 s".
     m_countdown->setText(tr("Bake time left: about %1.").arg(durationText(std::ceil(seconds / unit) * unit)));
     return 1 - double(left) / double(rollout.bake) / 2;
-}
-
-/// hosts: in the order of their turns.
-void RolloutStepBars::readBakeStart(std::vector<const HostRow *> hosts)
-{
-    constexpr size_t maxPaths = 16; // Of one request
-    const HostRow *last = hosts.back();
-    std::ranges::sort(hosts, std::greater(), &HostRow::updatedAt);
-    if (m_request.isActive() || hosts.front()->updatedAt == m_newestHost)
-        return;
-    m_newestHost = hosts.front()->updatedAt;
-    hosts.resize(std::min(hosts.size(), maxPaths - 1));
-    hosts.push_back(last);
-    ApiRequest request{.path = "/history", .query = {{"limit", "1"}}};
-    for (const HostRow *host : hosts)
-        request.query.append({"path", host->path().text()});
-    m_request = m_context.client.send(request, this, [this](const ApiResponse &response) {
-        m_bakeStart = parseTime(QJsonDocument::fromJson(response.body)[0]["updated_at"_L1].toString().toLatin1());
-        if (response.error || response.status >= 500)
-            m_newestHost = 0; // The next call tries again.
-    });
 }
 
 } // namespace nesoi

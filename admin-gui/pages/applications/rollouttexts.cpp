@@ -6,6 +6,7 @@
 #include "editing/plan/planeffects.h"
 #include "models/agetext.h"
 #include "models/hostmodel.h"
+#include "pages/applications/instancemodel.h"
 #include "pages/applications/proposalreview.h"
 #include "pages/applications/rolloutview.h"
 
@@ -53,7 +54,7 @@ QStringList skippedHostTexts(const Rollout &rollout)
 }
 
 /// Returns what else the user should know about the instances of a rollout.
-QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+QStringList rolloutInstanceTexts(const Rollout &rollout, const InstanceModel &instances)
 {
     QStringList lines;
     const auto add = [&lines](const QString &text, const auto &paths) {
@@ -64,13 +65,9 @@ QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostR
             lines << text.arg(joinFirst(names, u", "_s, maxNamedHosts));
     };
     std::vector<QByteArray> waiting;
-    for (size_t step = 0; rollout.isRolledBack() && step < rollout.steps.size(); ++step) {
-        for (const ResourcePath &path : rollout.steps[step]) {
-            const qsizetype row = hosts.find({path.collection().name().toByteArray(), path.name().toByteArray()});
-            const ApplicationUse *use = row < 0 ? nullptr : hosts.at(row).useOf(rollout.candidate.path.name());
-            if (use && use->version == rollout.startedAt && hosts.at(row).isAlive)
-                waiting.push_back(path.text());
-        }
+    for (const InstanceRow &row : instances.rows()) {
+        if (rollout.isRolledBack() && row.serves() && row.version == rollout.startedAt)
+            waiting.push_back("/srv/" + row.name.toLatin1());
     }
     std::vector<std::string> tolerated(rollout.tolerated.size());
     std::ranges::transform(rollout.tolerated, tolerated.begin(), &RolloutHost::path);
@@ -88,7 +85,7 @@ QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostR
     return lines;
 }
 
-QString takeBackText(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+QString takeBackText(const Rollout &rollout, const InstanceModel &instances)
 {
     const RolloutHost failure = rollout.failure.value_or(RolloutHost());
     if (failure.cause == HostCause::SiteLost)
@@ -98,30 +95,21 @@ QString takeBackText(const Rollout &rollout, const SortedTable<HostRow> &hosts)
     if (failure.cause.isOfChange())
         return instanceFailureText(failure);
     // The leader may have seen only that the host was gone. The host knows why.
-    const QByteArrayList parts = toByteArray(failure.path).split('/');
-    const qsizetype row = hosts.find({parts.value(2), parts.value(3)});
-    const ApplicationUse *use = row < 0 ? nullptr : hosts.at(row).useOf(rollout.candidate.path.name());
-    const bool hasRefused = use && use->refusedVersion == rollout.startedAt;
+    const InstanceRow *instance = instances.find(failure.path);
+    const bool hasRefused = instance && instance->refusedVersion == rollout.startedAt;
     //: %1: name of a host; %2: a sentence about it, such as "Its check fails since the change."
     return RolloutView::tr("%1 has failed. %2")
-        .arg(nameOfHostPath(failure.path), instanceFailureText(hasRefused ? use->refusal : failure));
+        .arg(nameOfHostPath(failure.path), instanceFailureText(hasRefused ? instance->refusal : failure));
 }
 
-RolloutTexts rolloutStateTexts(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+RolloutTexts rolloutStateTexts(const Rollout &rollout, const InstanceModel &instances)
 {
     const QString step = QLocale().toString(rollout.step);
     const QString steps = QLocale().toString(qsizetype(rollout.steps.size()));
     const QString unchanged = RolloutView::tr("The rollout has not changed the application.");
-    QStringList names;
-    for (const ResourcePath &host : rollout.steps.at(size_t(rollout.step - 1)))
-        names << nameOfHostPath(host.text());
     switch (rollout.state) {
     case RolloutState::Running:
-        return {.state = RolloutView::tr("Rollout in step %1 of %2").arg(step, steps),
-                //: %1: names of hosts; %2: a duration, such as "30 s".
-                .details
-                = {RolloutView::tr("In this step: %1. Bake time: %2.")
-                       .arg(joinFirst(names, u", "_s, maxNamedHosts), durationText(double(rollout.bake) / 1e6))}};
+        return {RolloutView::tr("Rollout in step %1 of %2").arg(step, steps)};
     case RolloutState::Promoting:
         //: State of a rollout: its change is about to be stored for all instances.
         return {RolloutView::tr("Being promoted")};
@@ -131,7 +119,7 @@ RolloutTexts rolloutStateTexts(const Rollout &rollout, const SortedTable<HostRow
     case RolloutState::TakenBack:
         //: State of a rollout: an instance has failed, so the change was withdrawn.
         return {RolloutView::tr("Rolled back in step %1 of %2").arg(step, steps),
-                takeBackText(rollout, hosts),
+                takeBackText(rollout, instances),
                 {unchanged}};
     case RolloutState::Aborted:
         return {.state = RolloutView::tr("Aborted in step %1 of %2").arg(step, steps), .details = {unchanged}};
@@ -194,7 +182,7 @@ RolloutTexts proposalTexts(const RolloutProposal &proposal, const Policy &policy
 
 } // namespace
 
-RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTable<HostRow> &hosts)
+RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const InstanceModel &instances)
 {
     using enum RolloutWatch::Status;
     if (reading.status == Unread)
@@ -211,20 +199,20 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
     if (!reading.rollout)
         return {};
     const Rollout &rollout = *reading.rollout;
-    RolloutTexts texts = rolloutStateTexts(rollout, hosts);
+    RolloutTexts texts = rolloutStateTexts(rollout, instances);
     //: About a rollout. %1: name of a token, or an address; %2: date and time.
     texts.details << rolloutOriginTexts(rollout, RolloutView::tr("Started by %1, %2."), rollout.startedAt);
-    texts.details << skippedHostTexts(rollout) << rolloutInstanceTexts(rollout, hosts);
+    texts.details << skippedHostTexts(rollout) << rolloutInstanceTexts(rollout, instances);
     if (rollout.isUrgent)
         texts.risks << ProposalReview::urgencyText();
-    if (const std::set<QString> lost = lostSites(rollout, hosts); !lost.empty() && texts.failure.isEmpty())
+    if (const std::set<QString> lost = lostSites(rollout, instances); !lost.empty() && texts.failure.isEmpty())
         //: %1: names of sites, such as data centres, that cannot be reached.
         texts.risks << RolloutView::tr("Lost sites: %1")
                            .arg(joinFirst(QStringList(lost.begin(), lost.end()), u", "_s, maxNamedHosts));
     return texts;
 }
 
-std::set<QString> lostSites(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+std::set<QString> lostSites(const Rollout &rollout, const InstanceModel &instances)
 {
     const SiteIndex index(rollout.waves);
     std::set<QString> lost;
@@ -234,13 +222,12 @@ std::set<QString> lostSites(const Rollout &rollout, const SortedTable<HostRow> &
     }
     if (rollout.failure && rollout.failure->cause == HostCause::SiteLost)
         lost.insert(QString::fromStdString(index.of(rollout.failure->path).label));
-    const auto hasExpired = [&hosts](const std::string &path) {
-        const QByteArrayList parts = toByteArray(path).split('/');
-        const qsizetype row = hosts.find({parts.value(2), parts.value(3)});
-        return row >= 0 && hosts.at(row).isExpired();
+    const auto isSilent = [&instances](const std::string &path) {
+        const InstanceRow *instance = instances.find(path);
+        return instance && instance->state == InstanceState::Silent;
     };
     for (const RolloutSite &site : rollout.waves.sites) {
-        if (!rollout.hasEnded() && !site.hosts.empty() && std::ranges::all_of(site.hosts, hasExpired))
+        if (!rollout.hasEnded() && !site.hosts.empty() && std::ranges::all_of(site.hosts, isSilent))
             lost.insert(QString::fromStdString(site.label));
     }
     lost.erase(QString());

@@ -3,8 +3,6 @@
 
 #pragma once
 
-#include "client/catalog/catalogrows.h"
-#include "client/catalog/sortedtable.h"
 #include "pages/applications/rolloutwatch.h"
 
 #include <QStringList>
@@ -14,6 +12,8 @@
 namespace nesoi
 {
 
+class InstanceModel;
+
 /// What a RolloutView says.
 struct RolloutTexts {
     QString state{}; ///< A heading, such as "Promoted". Empty: there is nothing to say.
@@ -22,8 +22,8 @@ struct RolloutTexts {
     QStringList risks{}; ///< What makes it less safe than usual.
 };
 
-[[nodiscard]] RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTable<HostRow> &hosts);
-/// Returns the sites that a rollout has lost. While it runs, these include the sites in which all hosts have expired.
-[[nodiscard]] std::set<QString> lostSites(const Rollout &rollout, const SortedTable<HostRow> &hosts);
+[[nodiscard]] RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const InstanceModel &instances);
+/// Returns the sites that a rollout has lost. While it runs, these include the sites in which all instances are silent.
+[[nodiscard]] std::set<QString> lostSites(const Rollout &rollout, const InstanceModel &instances);
 
 } // namespace nesoi

@@ -3,7 +3,6 @@
 
 #include "pages/applications/rolloutview.h"
 
-#include "client/catalog/catalog.h"
 #include "client/jobs/applicationfile.h"
 #include "config/advice/warnings.h"
 #include "editing/form/configeditor.h"
@@ -35,10 +34,12 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-RolloutView::RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch)
+RolloutView::RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch,
+                         const InstanceModel &instances)
     : m_context(context)
     , m_editor(editor)
     , m_watch(watch)
+    , m_instances(instances)
     , m_start(named("applications.rollOut", new QAction(this)))
     , m_startButton(addButton("rollOut", [this] { m_editor.rollOut(); }))
     , m_state(named("rolloutState", new Label(Label::Rank::Heading, this)))
@@ -52,7 +53,7 @@ RolloutView::RolloutView(PageContext &context, ResourceEditor &editor, RolloutWa
     , m_obstacle(new Label(Label::Rank::Hint, this))
     , m_failure(named("rolloutFailure", new Label(Label::Rank::Problem, this)))
     , m_risks(new Label(Label::Rank::Warning, this))
-    , m_steps(new RolloutStepBars(context, this))
+    , m_steps(new RolloutStepBars(instances, this))
     , m_details(named("rolloutDetails", new Label(Label::Rank::Body, this)))
     , m_metrics(new RolloutMetrics(this))
     , m_hints(new BannerStack(this))
@@ -129,7 +130,7 @@ void RolloutView::retranslate()
 void RolloutView::showState()
 {
     const RolloutWatch::Reading &reading = m_watch.reading();
-    const RolloutTexts texts = rolloutTexts(reading, m_context.catalog.hosts());
+    const RolloutTexts texts = rolloutTexts(reading, m_instances);
     const bool hasChange = reading.rollout || reading.proposal;
     const bool isOnPresentVersion = hasChange
         && isSameEtag(m_now.etag, entityTag(reading.rollout ? reading.rollout->base : reading.proposal->base));
@@ -230,7 +231,7 @@ void RolloutView::judge(bool approves)
 {
     const RolloutWatch::Reading &reading = m_watch.reading();
     Plan plan = RolloutPlans::judge(*reading.proposal, approves, reading.candidate, m_now);
-    const RolloutTexts texts = rolloutTexts(reading, m_context.catalog.hosts());
+    const RolloutTexts texts = rolloutTexts(reading, m_instances);
     plan.notes << texts.details;
     if (approves) {
         // The node finds the other warnings again, as far as the approver may read the schema and the secrets.

@@ -14,6 +14,7 @@ namespace nesoi
 {
 
 class BannerStack;
+class InstanceModel;
 class Label;
 class ResourceEditor;
 class RolloutMetrics;
@@ -27,8 +28,8 @@ class RolloutView : public QWidget
     Q_OBJECT
 
 public:
-    /// context, editor and watch must outlive this object.
-    RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch);
+    /// All arguments must outlive this object.
+    RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch, const InstanceModel &instances);
 
     [[nodiscard]] QAction *startAction() const { return m_start; } ///< Rolls out the edited configuration.
     [[nodiscard]] const RolloutWatch &watch() const { return m_watch; }
@@ -60,6 +61,7 @@ private:
     PageContext &m_context;
     ResourceEditor &m_editor;
     RolloutWatch &m_watch;
+    const InstanceModel &m_instances;
     ResourceSnapshot m_now;
     QString m_hintedState; ///< What the banner in the tab "Configuration" says. Empty: there is none.
     QByteArray m_clearedEtag; ///< The version for which a rollout has removed the banner with "Undo".

@@ -51,16 +51,13 @@ protected:
         markIf(State::Expired, HostModel::Status, u"offline"_s, theme.bad);
         markIf(State::OutOfService, HostModel::Status, u"offline"_s, theme.warning);
         markIf(State::Held, HostModel::Status, u"warning"_s, theme.bad);
-        markIf(State::Behind, HostModel::Configuration, u"warning"_s, theme.warning);
-        markIf(State::Trying, HostModel::Configuration, u"changes"_s, theme.info);
     }
 };
 
 } // namespace
 
 HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent)
-    : ResourceList(client, catalog, *new HostModel(catalog.hosts(), catalog.applications()), symbol(u"services"_s),
-                   u"host"_s, parent)
+    : ResourceList(client, catalog, *new HostModel(catalog.hosts()), symbol(u"services"_s), u"host"_s, parent)
     , m_catalog(catalog)
     , m_model(static_cast<HostModel &>(model()))
 {
