@@ -189,7 +189,7 @@
     </message>
     <message>
         <source>A word that begins with “!” is a tag, so Nesoi reads null, and PyYAML refuses the file. Put the value in quotes.</source>
-        <translation>Ein Wort, das mit „!“ beginnt, ist ein Tag. Deshalb liest Nesoi null, und PyYAML lehnt die Datei ab. Setzen Sie den Wert in Anführungszeichen.</translation>
+        <translation>Ein Wort, das mit „!“ beginnt, ist ein Tag. Deshalb liest Nesoi null, und PyYAML verweigert die Datei. Setzen Sie den Wert in Anführungszeichen.</translation>
     </message>
     <message>
         <source>This “---” adds an empty document. Nesoi reads a list of documents, but Spring ignores the empty one. Remove the line.</source>
@@ -217,11 +217,11 @@
     </message>
     <message>
         <source>Nesoi reads only this value of the key. Other programs also read the one in line %L1, or refuse the file.</source>
-        <translation>Nesoi liest nur diesen Wert des Schlüssels. Andere Programme lesen auch den in Zeile %L1 oder lehnen die Datei ab.</translation>
+        <translation>Nesoi liest nur diesen Wert des Schlüssels. Andere Programme lesen auch den in Zeile %L1 oder verweigern die Datei.</translation>
     </message>
     <message>
         <source>Nesoi merges this section with the one in line %L1. Other programs keep them apart, or refuse the file.</source>
-        <translation>Nesoi führt diesen Abschnitt mit dem in Zeile %L1 zusammen. Andere Programme halten sie getrennt oder lehnen die Datei ab.</translation>
+        <translation>Nesoi führt diesen Abschnitt mit dem in Zeile %L1 zusammen. Andere Programme halten sie getrennt oder verweigern die Datei.</translation>
     </message>
     <message>
         <source>Nesoi keeps the backslash at the end of this line, but systemd continues the value in the next line. Write the value in one line.</source>
@@ -614,14 +614,6 @@
 <context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
-        <source>Key, such as pool.max</source>
-        <translation>Schlüssel, etwa pool.max</translation>
-    </message>
-    <message>
-        <source>Author</source>
-        <translation>Autor</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>Zeitraum</translation>
     </message>
@@ -648,6 +640,15 @@
     <message>
         <source>End of the time range</source>
         <translation>Ende des Zeitraums</translation>
+    </message>
+    <message>
+        <source>Filter by any word, or like this: %1</source>
+        <extracomment>%1: an example of a filter.</extracomment>
+        <translation>Nach beliebigem Wort filtern oder so: %1</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Nach Pfad, Autor, Schlüssel oder Grund filtern</translation>
     </message>
 </context>
 <context>
@@ -766,6 +767,15 @@
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (nicht in der Konfiguration)</translation>
     </message>
+    <message>
+        <source>Spelling of the patches</source>
+        <translation>Schreibweise der Patches</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Schreibweise des Patches für %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -821,25 +831,9 @@
         <translation>Änderungen</translation>
     </message>
     <message>
-        <source>Path, such as /app/shop or /srv/</source>
-        <translation>Pfad, etwa /app/shop oder /srv/</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>Pfad</translation>
-    </message>
-    <message>
-        <source>Point in time</source>
-        <translation>Zeitpunkt</translation>
-    </message>
-    <message>
         <source>&amp;Compare With Now…</source>
-        <extracomment>Button beside a point in time.</extracomment>
+        <extracomment>Button: asks for an earlier point in time.</extracomment>
         <translation>Mit jetzt &amp;vergleichen…</translation>
-    </message>
-    <message>
-        <source>Lists what was different at that time, and lets you restore it</source>
-        <translation>Zeigt, was zu diesem Zeitpunkt anders war, und kann es zurückholen</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -944,17 +938,25 @@
         <translation>Jede Instanz ändert ihren Host, wenn sie eine neue Konfiguration erhält</translation>
     </message>
     <message>
-        <source>Filter by path, author, key or reason</source>
-        <translation>Nach Pfad, Autor, Schlüssel oder Grund filtern</translation>
-    </message>
-    <message>
         <source>State at</source>
-        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <extracomment>Label before a date and a time.</extracomment>
         <translation>Stand vom</translation>
     </message>
     <message>
         <source>The history no longer has that change</source>
         <translation>Diese Änderung ist nicht mehr im Verlauf</translation>
+    </message>
+    <message>
+        <source>Compare an earlier state with now</source>
+        <translation>Früheren Stand mit dem jetzigen vergleichen</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Vergleichen</translation>
+    </message>
+    <message>
+        <source>Lists what was different at an earlier time, and lets you restore it</source>
+        <translation>Zeigt, was zu einem früheren Zeitpunkt anders war, und kann es wiederherstellen</translation>
     </message>
 </context>
 <context>
@@ -1077,7 +1079,6 @@
     <name>nesoi::CompareDialog</name>
     <message>
         <source>Differences: %1 of %2 are shown. Equal: %3.</source>
-        <extracomment>%1 to %3 are numbers of resources.</extracomment>
         <translation>Unterschiede: %1 von %2 werden gezeigt. Gleich: %3.</translation>
     </message>
     <message>
@@ -1215,6 +1216,77 @@
         <extracomment>%1: name of an application.</extracomment>
         <translation>Die gewählten Schlüssel wurden nach %1 kopiert</translation>
     </message>
+    <message>
+        <source>&amp;Try Again</source>
+        <translation>&amp;Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Cannot reach %1</source>
+        <extracomment>%1: name of a cluster, or address of a node.</extracomment>
+        <translation>%1 ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>Es wurde nichts verglichen</translation>
+    </message>
+    <message>
+        <source>Schemas and web-hooks are not compared.</source>
+        <translation>Schemas und Web-Hooks werden nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>Tokens, policies, secrets and rollouts are not compared.</source>
+        <translation>Token, Richtlinien, Secrets und Rollouts werden nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>The two applications are equal</source>
+        <translation>Die beiden Anwendungen sind gleich</translation>
+    </message>
+    <message>
+        <source>No difference matches the filters</source>
+        <translation>Kein Unterschied passt zu den Filtern</translation>
+    </message>
+    <message>
+        <source>No differences, but not everything could be compared</source>
+        <translation>Keine Unterschiede, aber nicht alles ließ sich vergleichen</translation>
+    </message>
+    <message>
+        <source>Only the hosts differ</source>
+        <translation>Nur die Hosts unterscheiden sich</translation>
+    </message>
+    <message>
+        <source>No application matches %1 or %2</source>
+        <extracomment>Both are patterns for names, such as staging-*.</extracomment>
+        <translation>Keine Anwendung passt zu %1 oder %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln pair(s) of applications</source>
+        <translation>
+            <numerusform>Gleich: %Ln Anwendungspaar</numerusform>
+            <numerusform>Gleich: %Ln Anwendungspaare</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each node</source>
+        <translation>
+            <numerusform>Gleich: %Ln Ressource auf jedem Knoten</numerusform>
+            <numerusform>Gleich: %Ln Ressourcen auf jedem Knoten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each side</source>
+        <translation>
+            <numerusform>Gleich: %Ln Ressource auf jeder Seite</numerusform>
+            <numerusform>Gleich: %Ln Ressourcen auf jeder Seite</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Nach Namen filtern</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Anwendung</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1257,6 +1329,30 @@
         <source>&amp;Application</source>
         <translation>A&amp;nwendung</translation>
     </message>
+    <message>
+        <source>Each pattern must be a valid name with exactly one *.</source>
+        <translation>Jedes Muster muss ein gültiger Name mit genau einem * sein.</translation>
+    </message>
+    <message>
+        <source>The two patterns must differ.</source>
+        <translation>Die beiden Muster müssen verschieden sein.</translation>
+    </message>
+    <message>
+        <source>&amp;Pairs of applications in this cluster</source>
+        <translation>Anwendungs&amp;paare in diesem Cluster</translation>
+    </message>
+    <message>
+        <source>Pattern for the left side</source>
+        <translation>Muster für die linke Seite</translation>
+    </message>
+    <message>
+        <source>Pattern for the right side</source>
+        <translation>Muster für die rechte Seite</translation>
+    </message>
+    <message>
+        <source>The * stands for the part of the name that both applications of a pair share.</source>
+        <translation>Das * steht für den Teil des Namens, den beide Anwendungen eines Paars gemeinsam haben.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Comparisons</name>
@@ -1288,6 +1384,10 @@
     <message>
         <source>Configuration</source>
         <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>The configuration has an error. To fix it, show the file for all instances.</source>
+        <translation>Die Konfiguration enthält einen Fehler. Um ihn zu beheben, zeigen Sie die Datei für alle Instanzen an.</translation>
     </message>
 </context>
 <context>
@@ -1344,6 +1444,10 @@
         <source>Click to choose another connection.</source>
         <translation>Klicken, um eine andere Verbindung zu wählen.</translation>
     </message>
+    <message>
+        <source>Sign-in needed</source>
+        <translation>Anmeldung nötig</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionControl</name>
@@ -1381,6 +1485,14 @@
         <source>%1 could not be imported</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>%1 konnte nicht importiert werden</translation>
+    </message>
+    <message>
+        <source>Cannot check whether the context file is for this cluster</source>
+        <translation>Es lässt sich nicht prüfen, ob die Kontextdatei zu diesem Cluster gehört</translation>
+    </message>
+    <message>
+        <source>Your token has expired.</source>
+        <translation>Ihr Token ist abgelaufen.</translation>
     </message>
 </context>
 <context>
@@ -1788,6 +1900,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Needs no approval, but keeps the canary and the rollback.</source>
         <translation>Braucht keine Genehmigung, behält aber Canary und Rollback.</translation>
     </message>
+    <message>
+        <source>Shows or hides the options of the rollout.</source>
+        <translation>Blendet die Optionen des Rollouts ein oder aus.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -1833,7 +1949,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>refused</source>
         <extracomment>Outcome of a delivery to a web-hook: the receiver responded, but with an error status.</extracomment>
-        <translation>abgelehnt</translation>
+        <translation>verweigert</translation>
     </message>
     <message>
         <source>timeout</source>
@@ -2063,6 +2179,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>Jetzt</translation>
     </message>
+    <message>
+        <source>Your last edit for “%1” in %2 was not kept</source>
+        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
+        <translation>Ihre letzte Bearbeitung für „%1“ in %2 wurde nicht übernommen</translation>
+    </message>
+    <message>
+        <source>It could not become a patch.</source>
+        <translation>Sie ließ sich nicht in einen Patch umwandeln.</translation>
+    </message>
+    <message>
+        <source>Copy the text</source>
+        <translation>Text kopieren</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::EditedDelegate</name>
@@ -2113,7 +2242,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>This schema is a proposal, based on the current configuration. After you save it, nodes refuse configurations that violate it.</source>
-        <translation>Das ist ein Vorschlag auf Basis der aktuellen Konfiguration. Sobald Sie das Schema speichern, lehnen die Knoten Konfigurationen ab, die dagegen verstoßen.</translation>
+        <translation>Das ist ein Vorschlag auf Basis der aktuellen Konfiguration. Sobald Sie das Schema speichern, verweigern die Knoten Konfigurationen, die dagegen verstoßen.</translation>
     </message>
     <message>
         <source>This resource was deleted elsewhere</source>
@@ -2486,7 +2615,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>retrying</source>
         <extracomment>State of a web-hook: the last delivery failed and will be repeated.</extracomment>
-        <translation>wird wiederholt</translation>
+        <translation>Neuversuch</translation>
     </message>
     <message>
         <source>failing</source>
@@ -2536,7 +2665,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>last failed</source>
         <extracomment>State of a web-hook: the last attempt, a test, failed, and no other notification is pending.</extracomment>
-        <translation>zuletzt fehlgeschlagen</translation>
+        <translation>Fehlversuch</translation>
     </message>
 </context>
 <context>
@@ -2567,6 +2696,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln Web-Hook ausgewählt</numerusform>
             <numerusform>%Ln Web-Hooks ausgewählt</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Deliveries</source>
+        <extracomment>Tab: the notifications that were sent to a web-hook.</extracomment>
+        <translation>Zustellungen</translation>
     </message>
 </context>
 <context>
@@ -2788,7 +2922,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3f9c2ab&quot;.</extracomment>
         <translation>Konfiguration</translation>
     </message>
     <message>
@@ -2804,7 +2938,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>It has refused the version of %1 from %2.</source>
         <extracomment>About a host. %1: name of an application; %2: date and time.</extracomment>
-        <translation>Hat %1 in der Version vom %2 abgelehnt.</translation>
+        <translation>Hat %1 in der Version vom %2 verweigert.</translation>
     </message>
     <message>
         <source>Labels</source>
@@ -2812,35 +2946,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Labels</translation>
     </message>
     <message>
-        <source>current, refused the change</source>
-        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
-        <translation>aktuell, Änderung abgelehnt</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>abgelehnt</translation>
-    </message>
-    <message>
-        <source>current</source>
-        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
-        <translation>aktuell</translation>
-    </message>
-    <message>
-        <source>old</source>
-        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
-        <translation>veraltet</translation>
-    </message>
-    <message>
-        <source>trying</source>
-        <translation>testet</translation>
-    </message>
-    <message>
         <source>Its --verify command did not accept the change.</source>
         <translation>Der --verify-Befehl hat die Änderung nicht akzeptiert.</translation>
     </message>
     <message>
         <source>Its --verify command refused the change with exit code %1.</source>
-        <translation>Der --verify-Befehl lehnt die Änderung mit Exit-Code %1 ab.</translation>
+        <translation>Der --verify-Befehl verweigert die Änderung mit Exit-Code %1.</translation>
     </message>
     <message>
         <source>Its program cannot be started with the change.</source>
@@ -2921,6 +3032,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
         <translation>Ein Standort ist nicht erreichbar: %1</translation>
     </message>
+    <message>
+        <source>%1 (refused %2)</source>
+        <extracomment>About a host. %1: such as &quot;shop: 3f9c2ab&quot;; %2: the name of a later version.</extracomment>
+        <translation>%1 (%2 verweigert)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2982,10 +3098,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Version</translation>
     </message>
     <message>
-        <source>Labels</source>
-        <translation>Labels</translation>
-    </message>
-    <message>
         <source>Patches</source>
         <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
         <translation>Patches</translation>
@@ -2995,78 +3107,185 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Zustand</translation>
     </message>
     <message>
-        <source>health check failing (%1)</source>
-        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
-        <translation>Health-Check schlägt fehl (%1)</translation>
+        <source>Site</source>
+        <extracomment>Title of a column: a data centre, for example.</extracomment>
+        <translation>Standort</translation>
     </message>
     <message>
-        <source>not registered, may be restarting</source>
-        <extracomment>State of an instance during a rollout.</extracomment>
-        <translation>nicht registriert, startet eventuell neu</translation>
+        <source>Since %1</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Seit %1</translation>
     </message>
     <message>
-        <source>refused the current version: %1</source>
-        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
-        <translation>hat die aktuelle Version abgelehnt: %1</translation>
+        <source>Reason</source>
+        <extracomment>Title of a column: why an instance has its state or its version.</extracomment>
+        <translation>Grund</translation>
     </message>
     <message>
-        <source>(not known)</source>
-        <translation>(unbekannt)</translation>
+        <source>waiting</source>
+        <extracomment>State of an instance: it has no configuration yet.</extracomment>
+        <translation>wartet</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>startet</translation>
+    </message>
+    <message>
+        <source>serving</source>
+        <extracomment>State of an instance: it is healthy, and gets requests.</extracomment>
+        <translation>in Betrieb</translation>
+    </message>
+    <message>
+        <source>unhealthy</source>
+        <translation>gestört</translation>
+    </message>
+    <message>
+        <source>restarting</source>
+        <translation>startet neu</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>abgestürzt</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>gestoppt</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <extracomment>State of an instance: its heartbeats have stopped.</extracomment>
+        <translation>stumm</translation>
+    </message>
+    <message>
+        <source>token refused</source>
+        <translation>Token verweigert</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>stored (%1)</source>
+        <extracomment>These are about the version of a configuration that an instance runs. %1: its name, such as 3f9c2ab.</extracomment>
+        <translation>gespeichert (%1)</translation>
+    </message>
+    <message>
+        <source>unconfirmed (%1)</source>
+        <translation>unbestätigt (%1)</translation>
+    </message>
+    <message>
+        <source>trying (%1)</source>
+        <translation>testet (%1)</translation>
+    </message>
+    <message>
+        <source>old (%1)</source>
+        <translation>veraltet (%1)</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>The version of an instance that has no configuration.</extracomment>
+        <translation>keine</translation>
+    </message>
+    <message>
+        <source>Refused the stored version. %1</source>
+        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
+        <translation>Hat die gespeicherte Version verweigert. %1</translation>
+    </message>
+    <message>
+        <source>Its file is current, but its program was not restarted or signalled.</source>
+        <translation>Ihre Datei ist aktuell, aber ihr Programm wurde nicht neu gestartet und hat kein Signal erhalten.</translation>
+    </message>
+    <message>
+        <source>Its token may not read the application.</source>
+        <translation>Das Token der Instanz darf die Anwendung nicht lesen.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::InstancesLine</name>
-    <message>
-        <source>Saved version: %1 of %2 instances use it</source>
-        <translation>Gespeicherte Version: auf %1 von %2 Instanzen in Gebrauch</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln refused</source>
-        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
-            <numerusform>%1, von %Ln abgelehnt</numerusform>
-            <numerusform>%1, von %Ln abgelehnt</numerusform>
+            <numerusform>%1, von %Ln verweigert</numerusform>
+            <numerusform>%1, von %Ln verweigert</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%1, %Ln in a rollout</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1, %Ln in einem Rollout</numerusform>
             <numerusform>%1, %Ln in einem Rollout</numerusform>
         </translation>
     </message>
     <message>
-        <source>No live instance uses this application.</source>
-        <translation>Keine aktive Instanz nutzt diese Anwendung.</translation>
+        <source>No instance is in service</source>
+        <translation>Keine Instanz ist in Betrieb</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Zustand und laufende Version unbekannt</translation>
     </message>
     <message numerus="yes">
-        <source>0 of %Ln instance(s) healthy</source>
+        <source>%L1 of %Ln instance(s) healthy</source>
         <translation>
-            <numerusform>0 von %Ln Instanz in Ordnung</numerusform>
-            <numerusform>0 von %Ln Instanzen in Ordnung</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln unhealthy</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln gestört</numerusform>
-            <numerusform>%1, %Ln gestört</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln expired</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln abgelaufen</numerusform>
-            <numerusform>%1, %Ln abgelaufen</numerusform>
+            <numerusform>%L1 von %Ln Instanz in Ordnung</numerusform>
+            <numerusform>%L1 von %Ln Instanzen in Ordnung</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 (your token may not see all unhealthy ones)</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>%1 (Ihr Token sieht eventuell nicht alle gestörten)</translation>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, soweit bekannt</translation>
+    </message>
+    <message>
+        <source>Stored version on %L1 of %L2</source>
+        <extracomment>%1 and %2: numbers of instances.</extracomment>
+        <translation>Gespeicherte Version auf %L1 von %L2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unconfirmed</source>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln unbestätigt</numerusform>
+            <numerusform>%1, %Ln unbestätigt</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesTab</name>
+    <message>
+        <source>Instances</source>
+        <extracomment>Title of a tab: the running copies of an application&apos;s program.</extracomment>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>Restore Working Version…</source>
+        <translation>Intakte Version zurückholen…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
+        <translation>Unterschied</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
+        <translation>Zeitleiste</translation>
+    </message>
+    <message>
+        <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
+        <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
+        <translation>Der Reihe nach: %L1 fertig, %L2 im Test, %L3 wartend</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>Dieser Knoten ist zu alt, um Instanzen aufzulisten. Aktualisieren Sie ihn auf Release 0.5.0 oder neuer.</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Keine Instanz ist registriert. Starten Sie eine mit: %1</translation>
     </message>
 </context>
 <context>
@@ -3230,17 +3449,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nesoi-Konsole</translation>
     </message>
     <message>
-        <source>&amp;Retry now</source>
-        <translation>&amp;Jetzt erneut versuchen</translation>
-    </message>
-    <message>
         <source>%1 can&apos;t be reached</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 ist nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>The console keeps trying to connect.</source>
-        <translation>Die Konsole versucht es automatisch erneut.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3356,21 +3567,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::MemberModel</name>
     <message>
-        <source>leader, connected</source>
-        <extracomment>Of a member: it is the leader of the cluster, and the console is connected to it.</extracomment>
-        <translation>Leader, verbunden</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <extracomment>Of a member: it is the leader of the cluster.</extracomment>
-        <translation>Leader</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <extracomment>Of a member: the console is connected to it.</extracomment>
-        <translation>verbunden</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <extracomment>A number of milliseconds.</extracomment>
         <translation>%1 ms</translation>
@@ -3386,7 +3582,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Role</source>
-        <extracomment>Title of a column: whether a member is the leader, and whether the console is connected to it.</extracomment>
+        <extracomment>Title of a column: whether a member is the leader or a voter, and whether the console is connected to it.</extracomment>
         <translation>Rolle</translation>
     </message>
     <message>
@@ -3419,14 +3615,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Arbeitsspeicher</translation>
     </message>
     <message>
-        <source>Data size</source>
-        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
-        <translation>Datengröße</translation>
+        <source>unknown</source>
+        <extracomment>Of the memory or the number of resources of a member.</extracomment>
+        <translation>unbekannt</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <extracomment>Of the memory or the data size of a member.</extracomment>
-        <translation>unbekannt</translation>
+        <source>Resources</source>
+        <extracomment>Title of a column: how many resources a member stores.</extracomment>
+        <translation>Ressourcen</translation>
+    </message>
+    <message>
+        <source>Applications, schemas, web-hooks, hosts, and the marks of hosts that are out of service.</source>
+        <translation>Anwendungen, Schemas, Web-Hooks, Hosts und die Markierungen von Hosts, die außer Betrieb sind.</translation>
     </message>
 </context>
 <context>
@@ -3546,6 +3746,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
         <translation>vor %1 s</translation>
     </message>
+    <message>
+        <source>voter</source>
+        <extracomment>Mark of a node that counts towards the majority</extracomment>
+        <translation>stimmberechtigt</translation>
+    </message>
+    <message>
+        <source>outgoing voter</source>
+        <extracomment>Mark of a node that counts towards the majority until the change of the voters is complete</extracomment>
+        <translation>noch stimmberechtigt</translation>
+    </message>
+    <message>
+        <source>The last change of the voters is not complete. Keep the former voters running.</source>
+        <translation>Der letzte Wechsel der stimmberechtigten Knoten ist nicht abgeschlossen. Lassen Sie die bisherigen weiterlaufen.</translation>
+    </message>
+    <message>
+        <source>No voters are declared, so all nodes that have not left count towards the majority.</source>
+        <translation>Es sind keine stimmberechtigten Knoten festgelegt. Daher zählen alle nicht abgemeldeten Knoten für die Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Live voters: %L1 of %L2. A majority needs %L3.</source>
+        <extracomment>%1 to %3 are numbers of nodes.</extracomment>
+        <translation>Aktive stimmberechtigte Knoten: %L1 von %L2. Eine Mehrheit braucht %L3.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3594,14 +3817,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Karte</translation>
     </message>
     <message>
-        <source>Cluster plots</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Cluster-Diagramme</translation>
+        <source>Co&amp;mpare With This Node</source>
+        <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
+        <translation>&amp;Mit diesem Knoten vergleichen</translation>
     </message>
     <message>
-        <source>Node plots</source>
-        <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Knoten-Diagramme</translation>
+        <source>Plots</source>
+        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
+        <translation>Diagramme</translation>
     </message>
 </context>
 <context>
@@ -3763,6 +3986,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>failed (5xx)</source>
         <translation>fehlgeschlagen (5xx)</translation>
     </message>
+    <message>
+        <source>Writes per second in the whole cluster</source>
+        <extracomment>Title of a plot, with the unit.</extracomment>
+        <translation>Schreibvorgänge pro Sekunde im ganzen Cluster</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OfflineNotice</name>
@@ -3803,6 +4031,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Sign In…</source>
         <translation>Anmelden…</translation>
     </message>
+    <message>
+        <source>This is the last known state. Sign in to continue. Your unsent changes are kept.</source>
+        <translation>Das ist der letzte bekannte Zustand. Melden Sie sich an, um fortzufahren. Ihre nicht gesendeten Änderungen bleiben erhalten.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OpenIdLogin</name>
@@ -3816,7 +4048,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>The provider has refused the request: %1</source>
-        <translation>Der Anbieter hat die Anfrage abgelehnt: %1</translation>
+        <translation>Der Anbieter hat die Anfrage verweigert: %1</translation>
     </message>
     <message>
         <source>The response (HTTP status %1) is not that of an OpenID provider. Check the issuer.</source>
@@ -3907,6 +4139,55 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The warning could not be acknowledged</source>
         <translation>Die Warnung konnte nicht quittiert werden</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchBar</name>
+    <message>
+        <source>Overridden for %1</source>
+        <translation>Überschrieben für %1</translation>
+    </message>
+    <message>
+        <source>All instances</source>
+        <translation>Alle Instanzen</translation>
+    </message>
+    <message>
+        <source>Show for</source>
+        <extracomment>Before a list with &quot;All instances&quot;, labels and instances. It chooses whose configuration file is shown.</extracomment>
+        <translation>Zeigen für</translation>
+    </message>
+    <message>
+        <source>A patch keeps only your values, not your comments, order or layout.</source>
+        <translation>Ein Patch behält nur Ihre Werte, nicht aber Kommentare, Reihenfolge oder Layout.</translation>
+    </message>
+    <message>
+        <source>This instance gets this file. To edit it, choose a label or all instances.</source>
+        <translation>Diese Instanz erhält diese Datei. Um sie zu bearbeiten, wählen Sie ein Label oder alle Instanzen.</translation>
+    </message>
+    <message>
+        <source>Values that you change here become the patch for “%1”.</source>
+        <extracomment>%1: a label of instances, or the name of a host.</extracomment>
+        <translation>Werte, die Sie hier ändern, werden zum Patch für „%1“.</translation>
+    </message>
+    <message>
+        <source>Patches override the marked lines.</source>
+        <translation>Patches überschreiben die markierten Zeilen.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchEdit</name>
+    <message>
+        <source>The file has a syntax error.</source>
+        <translation>Die Datei enthält einen Syntaxfehler.</translation>
+    </message>
+    <message>
+        <source>A patch needs a file with keys at its top level.</source>
+        <translation>Ein Patch braucht eine Datei mit Schlüsseln auf der obersten Ebene.</translation>
+    </message>
+    <message>
+        <source>A patch cannot hold this change of “%1”. It cannot set null, and changes only the first document of a file. Make the change for all instances.</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. Do not translate &quot;null&quot;.</extracomment>
+        <translation>Ein Patch kann diese Änderung von „%1“ nicht aufnehmen. Er kann keinen Wert auf null setzen und ändert nur das erste Dokument einer Datei. Nehmen Sie die Änderung für alle Instanzen vor.</translation>
     </message>
 </context>
 <context>
@@ -4248,8 +4529,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Gestörte Instanzen erhalten die Änderung, sobald sie gespeichert ist. In einem Rollout können sie sie nicht testen.</translation>
     </message>
     <message>
-        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
-        <translation>Diese Änderung baut auf einer Version auf, die Instanzen abgelehnt haben. Wenn sie die Ursache nicht behebt, schlägt auch sie fehl. Der Tab „Status“ führt zurück zur funktionierenden Version.</translation>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Instances” leads back to the version that works.</source>
+        <translation>Diese Änderung baut auf einer Version auf, die Instanzen verweigert haben. Wenn sie die Ursache nicht behebt, schlägt auch sie fehl. Der Tab „Instanzen“ führt zurück zur funktionierenden Version.</translation>
     </message>
 </context>
 <context>
@@ -4644,10 +4925,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Es gibt noch keine Richtlinien</translation>
     </message>
     <message>
-        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
-        <translation>Eine Richtlinie schützt Anwendungen: Jede Änderung braucht einen Rollout und gegebenenfalls Genehmigungen.</translation>
-    </message>
-    <message>
         <source>If several policies cover an application or a service, only the most specific one applies.</source>
         <translation>Gelten mehrere Richtlinien für eine Anwendung oder einen Dienst, zählt nur die spezifischste.</translation>
     </message>
@@ -4658,6 +4935,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Requires</source>
         <translation>Verlangt</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals. For services, it sets a floor and a restart budget.</source>
+        <translation>Eine Richtlinie schützt Anwendungen: Jede Änderung braucht einen Rollout und gegebenenfalls Genehmigungen. Für Dienste legt sie eine Untergrenze und ein Neustartbudget fest.</translation>
     </message>
 </context>
 <context>
@@ -4732,7 +5013,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Revert a version that most instances refuse</source>
-        <translation>Version zurücknehmen, die die meisten Instanzen ablehnen</translation>
+        <translation>Version zurücknehmen, die die meisten Instanzen verweigern</translation>
     </message>
     <message>
         <source>Forbid changes that no instance can try</source>
@@ -4765,6 +5046,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Restart budget</source>
         <translation>Neustartbudget</translation>
+    </message>
+    <message>
+        <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
+        <translation>Wie viele Instanzen eines Dienstes gleichzeitig für eine neue Version neu starten oder neu laden dürfen: eine Zahl oder ein Prozentsatz wie 25%. Die anderen warten, bis sie an der Reihe sind.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyLock</name>
+    <message>
+        <source>Protected</source>
+        <extracomment>Beside the name of an application that a policy covers.</extracomment>
+        <translation>Geschützt</translation>
     </message>
 </context>
 <context>
@@ -4817,7 +5110,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>A version that most instances refuse is reverted.</source>
-        <translation>Eine Version, die die meisten Instanzen ablehnen, wird zurückgenommen.</translation>
+        <translation>Eine Version, die die meisten Instanzen verweigern, wird zurückgenommen.</translation>
     </message>
     <message>
         <source>The floor is %1 percent.</source>
@@ -4867,13 +5160,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Für %1 entfällt das Recht, %2 im Notfall zu ändern.</translation>
     </message>
     <message>
-        <source>Simultaneous restarts are limited to %1.</source>
+        <source>The restart budget is %1.</source>
         <extracomment>%1: a number of instances or a percentage.</extracomment>
-        <translation>Gleichzeitige Neustarts sind auf %1 begrenzt.</translation>
+        <translation>Das Neustartbudget beträgt %1.</translation>
     </message>
     <message>
-        <source>Restart budget</source>
-        <translation>Neustartbudget</translation>
+        <source>Budget %1</source>
+        <extracomment>What a policy requires, in very few words. The restart budget is a number of instances or a percentage.</extracomment>
+        <translation>Budget %1</translation>
+    </message>
+    <message>
+        <source>%1% floor, budget %2</source>
+        <translation>Untergrenze %1 %, Budget %2</translation>
     </message>
 </context>
 <context>
@@ -4905,7 +5203,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Instances that have refused this version try it again.</source>
-        <translation>Instanzen, die diese Version abgelehnt haben, versuchen sie erneut.</translation>
+        <translation>Instanzen, die diese Version verweigert haben, versuchen sie erneut.</translation>
     </message>
     <message>
         <source>The first step changes all instances with the label %1, instead of one canary.</source>
@@ -5579,6 +5877,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
         <translation>Korrigieren Sie das Feld „%1“. %2</translation>
     </message>
+    <message>
+        <source>Add Wave</source>
+        <extracomment>Button: opens a list of labels. The chosen one becomes the next wave of a rollout.</extracomment>
+        <translation>Neue Welle</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>%1: title of a field. %2: its value.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No running instance is known in these waves: %1</source>
+        <extracomment>%1: one or more labels.</extracomment>
+        <translation>In diesen Wellen ist keine laufende Instanz bekannt: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -5727,11 +6040,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rollout in Schritt %1 von %2</translation>
     </message>
     <message>
-        <source>In this step: %1. Bake time: %2.</source>
-        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
-        <translation>In diesem Schritt: %1. Beobachtungszeit: %2.</translation>
-    </message>
-    <message>
         <source>Being promoted</source>
         <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
         <translation>Wird freigegeben</translation>
@@ -5763,10 +6071,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Eine andere Änderung der Anwendung hat den Rollout beendet.</translation>
     </message>
     <message>
-        <source>Reading the rollout…</source>
-        <translation>Rollout wird gelesen…</translation>
-    </message>
-    <message>
         <source>This node is too old for rollouts and schemas</source>
         <translation>Dieser Knoten ist zu alt für Rollouts und Schemas</translation>
     </message>
@@ -5783,14 +6087,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ihr Token darf ihn nicht lesen.</translation>
     </message>
     <message>
-        <source>No rollout yet</source>
-        <translation>Noch kein Rollout</translation>
-    </message>
-    <message>
-        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
-        <translation>Um eine Änderung zuerst auf wenigen Instanzen zu testen, bearbeiten Sie die Konfiguration und wählen Sie „Ausrollen…“ statt „Speichern…“.</translation>
-    </message>
-    <message>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>Gestartet von %1, %2.</translation>
@@ -5798,11 +6094,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Reason: %1</source>
         <translation>Grund: %1</translation>
-    </message>
-    <message>
-        <source>Rollout</source>
-        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
-        <translation>Rollout</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -5837,18 +6128,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show</source>
         <translation>Zeigen</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>Jetzt</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>Vorher</translation>
-    </message>
-    <message>
-        <source>With the rollout</source>
-        <translation>Mit dem Rollout</translation>
     </message>
     <message>
         <source>Save or discard your edits first.</source>
@@ -5950,16 +6229,40 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>Unerreichbare Standorte: %1</translation>
     </message>
-    <message>
-        <source>The application has changed since. The tab “Status” shows its latest change.</source>
-        <translation>Die Anwendung wurde seitdem geändert. Der Tab „Status“ zeigt die letzte Änderung.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
         <source>Showing this rollout requires a newer release of the console.</source>
         <translation>Dafür ist eine neuere Konsole nötig.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RunningDiff</name>
+    <message>
+        <source>Before</source>
+        <translation>Vorher</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Jetzt</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>Mit dem Rollout</translation>
+    </message>
+    <message>
+        <source>Works (%1)</source>
+        <extracomment>Titles of two versions of a configuration. %1: the name of the version, such as 3f9c2ab.</extracomment>
+        <translation>Funktioniert (%1)</translation>
+    </message>
+    <message>
+        <source>Running (%1)</source>
+        <translation>Läuft (%1)</translation>
+    </message>
+    <message>
+        <source>Stored (%1)</source>
+        <translation>Gespeichert (%1)</translation>
     </message>
 </context>
 <context>
@@ -6223,6 +6526,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>To use this secret, write %1 in a configuration.</source>
         <translation>Um dieses Secret zu verwenden, schreiben Sie %1 in eine Konfiguration.</translation>
     </message>
+    <message>
+        <source>its programs may still use this version</source>
+        <translation>ihre Programme verwenden diese Version eventuell noch</translation>
+    </message>
+    <message>
+        <source>its instances may fall back to this version</source>
+        <translation>ihre Instanzen können auf diese Version zurückfallen</translation>
+    </message>
+    <message>
+        <source>its instances still use this version</source>
+        <translation>ihre Instanzen verwenden diese Version noch</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) still use this version</source>
+        <translation>
+            <numerusform>%Ln Instanz verwendet diese Version noch</numerusform>
+            <numerusform>%Ln Instanzen verwenden diese Version noch</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stored, but another version is still needed</source>
+        <translation>gespeichert, aber eine andere Version wird noch gebraucht</translation>
+    </message>
+    <message>
+        <source>stored; what runs is unknown</source>
+        <translation>gespeichert; was läuft, ist unbekannt</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SecretField</name>
@@ -6339,18 +6669,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>Version %1 des Secrets %2 ausrollen</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::SeriesLegend</name>
-    <message>
-        <source>Show all</source>
-        <extracomment>Button next to a plot, if some of its lines are hidden</extracomment>
-        <translation>Alle zeigen</translation>
-    </message>
-    <message>
-        <source>Lines of the plots</source>
-        <translation>Linien der Diagramme</translation>
     </message>
 </context>
 <context>
@@ -6605,6 +6923,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Put Back in Service…</source>
         <translation>Wieder in Betrieb nehmen…</translation>
     </message>
+    <message>
+        <source>Show Form</source>
+        <translation>Formular zeigen</translation>
+    </message>
+    <message>
+        <source>Hide Form</source>
+        <translation>Formular verbergen</translation>
+    </message>
+    <message>
+        <source>An instance of “nesoi run” has registered this host, and reverts your edits.</source>
+        <translation>Eine Instanz von „nesoi run“ hat diesen Host registriert und nimmt Ihre Änderungen zurück.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ShortcutsDialog</name>
@@ -6683,11 +7013,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2, Handlungsbedarf</translation>
     </message>
-    <message>
-        <source>%1, %2</source>
-        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
-        <translation>%1, %2</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln change(s) waiting for approval</source>
         <extracomment>%1 is the name of a page.</extracomment>
@@ -6695,6 +7020,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln Änderung wartet auf Genehmigung</numerusform>
             <numerusform>%1, %Ln Änderungen warten auf Genehmigung</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, %2, critical</source>
+        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
+        <translation>%1, %2, kritisch</translation>
     </message>
 </context>
 <context>
@@ -6761,6 +7091,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
         <translation>Der Cluster akzeptiert Ihr Konto nicht. Bitten Sie einen Administrator um ein Token, das dem Aussteller %1 mit der Audience %2 vertraut.</translation>
     </message>
+    <message>
+        <source>Your token has expired. Enter another one.</source>
+        <translation>Ihr Token ist abgelaufen. Geben Sie ein anderes ein.</translation>
+    </message>
+    <message>
+        <source>&amp;Import a Context File…</source>
+        <translation>Konte&amp;xtdatei importieren…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusList</name>
@@ -6784,6 +7122,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Acknowledge</source>
         <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
         <translation>Quittieren</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <extracomment>When a problem began. %1: a date and a time, or a text such as &quot;2 min ago&quot;.</extracomment>
+        <translation>%1 oder früher</translation>
     </message>
 </context>
 <context>
@@ -6820,13 +7163,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Restart their programs, or delete the hosts that are gone for good.</source>
         <translation>Starten Sie deren Programme neu, oder löschen Sie die Hosts, die es nicht mehr gibt.</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln delivery attempt(s) failed.</source>
-        <translation>
-            <numerusform>%Ln Zustellversuch ist fehlgeschlagen.</numerusform>
-            <numerusform>%Ln Zustellversuche sind fehlgeschlagen.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>See its deliveries for the cause, and check the receiver.</source>
         <translation>Die Zustellungen nennen die Ursache. Prüfen Sie den Empfänger.</translation>
@@ -6847,8 +7183,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message numerus="yes">
         <source>%1 of %Ln instance(s) refused the current version.</source>
         <translation>
-            <numerusform>%1 von %Ln Instanz hat die aktuelle Version abgelehnt.</numerusform>
-            <numerusform>Die aktuelle Version wurde von %1 der %Ln Instanzen abgelehnt.</numerusform>
+            <numerusform>%1 von %Ln Instanz hat die aktuelle Version verweigert.</numerusform>
+            <numerusform>Die aktuelle Version wurde von %1 der %Ln Instanzen verweigert.</numerusform>
         </translation>
     </message>
     <message>
@@ -6857,7 +7193,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>refused</source>
-        <translation>abgelehnt</translation>
+        <translation>verweigert</translation>
     </message>
     <message numerus="yes">
         <source>An outdated version runs on %1 of %Ln instance(s).</source>
@@ -7138,8 +7474,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%Ln host(s) expired because of refused tokens, such as “%1”.</source>
         <extracomment>%1: name of a token.</extracomment>
         <translation>
-            <numerusform>%Ln Host ist abgelaufen, weil sein Token „%1“ abgelehnt wird.</numerusform>
-            <numerusform>%Ln Hosts sind wegen abgelehnter Token wie „%1“ abgelaufen.</numerusform>
+            <numerusform>%Ln Host ist abgelaufen, weil sein Token „%1“ verweigert wird.</numerusform>
+            <numerusform>%Ln Hosts sind wegen verweigerter Token wie „%1“ abgelaufen.</numerusform>
         </translation>
     </message>
     <message>
@@ -7193,7 +7529,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>The last change was reverted, because most instances had refused it.</source>
-        <translation>Die letzte Änderung wurde zurückgenommen, weil die meisten Instanzen sie abgelehnt hatten.</translation>
+        <translation>Die letzte Änderung wurde zurückgenommen, weil die meisten Instanzen sie verweigert hatten.</translation>
     </message>
     <message>
         <source>reverted</source>
@@ -7201,7 +7537,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>The refused version cannot be reverted automatically.</source>
-        <translation>Die abgelehnte Version kann nicht automatisch zurückgenommen werden.</translation>
+        <translation>Die verweigerte Version kann nicht automatisch zurückgenommen werden.</translation>
     </message>
     <message>
         <source>untested</source>
@@ -7254,11 +7590,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>The refused version is a revert itself.</source>
-        <translation>Die abgelehnte Version ist selbst eine Rücknahme.</translation>
+        <translation>Die verweigerte Version ist selbst eine Rücknahme.</translation>
     </message>
     <message>
         <source>Another application was refused with it, and cannot be reverted.</source>
-        <translation>Zugleich wurde eine andere Anwendung abgelehnt, die nicht zurückgenommen werden kann.</translation>
+        <translation>Zugleich wurde eine andere Anwendung verweigert, die nicht zurückgenommen werden kann.</translation>
     </message>
     <message>
         <source>The node has no keys of a trusted issuer, so sign-ins with its JWTs fail.</source>
@@ -7341,45 +7677,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
         <translation>Widerrufen, rotieren oder vernichten Sie sie erneut. Bestätigen Sie dann diese Warnung.</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::StatusView</name>
     <message>
-        <source>Instances</source>
-        <translation>Instanzen</translation>
+        <source>Undo the deletion of %1, or stop these instances.</source>
+        <translation>Machen Sie das Löschen von %1 rückgängig, oder stoppen Sie diese Instanzen.</translation>
     </message>
     <message>
-        <source>Status</source>
-        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
-        <translation>Status</translation>
+        <source>Create %1, or correct --app of these instances.</source>
+        <translation>Erstellen Sie %1, oder korrigieren Sie --app bei diesen Instanzen.</translation>
     </message>
     <message>
-        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
-        <translation>Gestörte Instanzen fehlen hier eventuell. Aktualisieren Sie alle Knoten auf Release 0.4.0 oder neuer.</translation>
-    </message>
-    <message>
-        <source>Reading hosts…</source>
-        <translation>Hosts werden gelesen…</translation>
-    </message>
-    <message>
-        <source>No instance is registered. Start one with: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>Keine Instanz ist registriert. Starten Sie eine mit: %1</translation>
+        <source>See the logs of these instances to find out why they wait for %1.</source>
+        <translation>Sehen Sie in den Logs dieser Instanzen nach, warum sie auf %1 warten.</translation>
     </message>
     <message numerus="yes">
-        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <source>%Ln delivery attempt(s) to a web-hook failed.</source>
         <translation>
-            <numerusform>Diese Version läuft auf %Ln gestörten Instanz.</numerusform>
-            <numerusform>Diese Version läuft auf %Ln gestörten Instanzen.</numerusform>
+            <numerusform>%Ln Zustellversuch an einen Web-Hook ist fehlgeschlagen.</numerusform>
+            <numerusform>%Ln Zustellversuche an einen Web-Hook sind fehlgeschlagen.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Undo…</source>
-        <translation>Rückgängig machen…</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>Wiederherstellen…</translation>
+        <source>The health of its instances is unknown, because this node is too old.</source>
+        <translation>Der Zustand der Instanzen ist unbekannt, weil dieser Knoten zu alt ist.</translation>
     </message>
 </context>
 <context>
@@ -7470,41 +7789,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
         <translation>nicht bekannt</translation>
     </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <extracomment>At the end of a list of values that is too long</extracomment>
-        <translation>
-            <numerusform>und %Ln weiterer</numerusform>
-            <numerusform>und %Ln weitere</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
-    <name>nesoi::TimePlots</name>
+    <name>nesoi::TimelineView</name>
     <message>
-        <source>%1: almost certainly dead</source>
-        <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
-        <translation>%1: wohl ausgefallen</translation>
+        <source>Undo…</source>
+        <translation>Rückgängig machen…</translation>
     </message>
     <message>
-        <source>Writes per second</source>
-        <extracomment>Title of a plot, with the unit: writes in the whole cluster</extracomment>
-        <translation>Schreibvorgänge pro Sekunde</translation>
-    </message>
-    <message>
-        <source>over %1: lagging</source>
-        <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
-        <translation>über %1: liegt zurück</translation>
-    </message>
-    <message>
-        <source>Seconds since the last comparison</source>
-        <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
-        <translation>Sekunden seit dem letzten Abgleich</translation>
-    </message>
-    <message>
-        <source>Suspicion of failure (phi)</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Ausfallverdacht (Phi)</translation>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
     </message>
 </context>
 <context>
@@ -7689,6 +7983,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Rotate</source>
         <translation>Rotieren</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>abgelaufen</translation>
     </message>
 </context>
 <context>
@@ -7925,6 +8223,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Title of a column: the short name of a version of a resource, such as 3f9c2ab.</extracomment>
         <translation>Version</translation>
     </message>
+    <message>
+        <source>secret %1</source>
+        <extracomment>Among the keys that a change has changed. %1: name of a secret.</extracomment>
+        <translation>Secret %1</translation>
+    </message>
+    <message>
+        <source>put back in service</source>
+        <extracomment>What happened to a host.</extracomment>
+        <translation>wieder in Betrieb genommen</translation>
+    </message>
+    <message>
+        <source>taken out of service</source>
+        <translation>außer Betrieb genommen</translation>
+    </message>
+    <message>
+        <source>Proposed by %1</source>
+        <extracomment>%1: name of a user.</extracomment>
+        <translation>Vorgeschlagen von %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::WelcomePage</name>
@@ -7942,7 +8259,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;Connect</source>
-        <extracomment>Button: connects to a cluster.</extracomment>
         <translation>&amp;Verbinden</translation>
     </message>
     <message>
@@ -7959,10 +8275,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Noch kein Cluster?</translation>
     </message>
     <message>
-        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
-        <translation>Starten Sie mit diesem Befehl im Ordner der Nesoi-Quellen drei Knoten auf diesem Rechner. Verbinden Sie sich dann mit der Adresse oben.</translation>
-    </message>
-    <message>
         <source>Command that starts a cluster</source>
         <translation>Befehl, der einen Cluster startet</translation>
     </message>
@@ -7975,6 +8287,20 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Import a context file…</source>
         <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
         <translation>Konte&amp;xtdatei importieren…</translation>
+    </message>
+    <message>
+        <source>The console keeps trying to connect.</source>
+        <translation>Die Konsole versucht es automatisch erneut.</translation>
+    </message>
+    <message>
+        <source>&amp;Retry now</source>
+        <extracomment>Button: connects to a cluster.</extracomment>
+        <translation>&amp;Jetzt erneut versuchen</translation>
+    </message>
+    <message>
+        <source>To start a node on this computer, run this command. Then connect to 127.0.0.1:%1.</source>
+        <extracomment>%1 is a port.</extracomment>
+        <translation>Starten Sie mit diesem Befehl einen Knoten auf diesem Computer. Verbinden Sie sich dann mit 127.0.0.1:%1.</translation>
     </message>
 </context>
 <context>
@@ -8070,6 +8396,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Import a Context File…</source>
         <translation>Kontextdatei importieren…</translation>
+    </message>
+    <message>
+        <source>Undo Last Cha&amp;nge…</source>
+        <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
+        <translation>Letzte Ä&amp;nderung rückgängig…</translation>
     </message>
 </context>
 </TS>

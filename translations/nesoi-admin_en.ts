@@ -614,14 +614,6 @@
 <context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
-        <source>Key, such as pool.max</source>
-        <translation>Key, such as pool.max</translation>
-    </message>
-    <message>
-        <source>Author</source>
-        <translation>Author</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>Time range</translation>
     </message>
@@ -648,6 +640,15 @@
     <message>
         <source>End of the time range</source>
         <translation>End of the time range</translation>
+    </message>
+    <message>
+        <source>Filter by any word, or like this: %1</source>
+        <extracomment>%1: an example of a filter.</extracomment>
+        <translation>Filter by any word, or like this: %1</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Filter by path, author, key or reason</translation>
     </message>
 </context>
 <context>
@@ -766,6 +767,15 @@
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (not in the configuration)</translation>
     </message>
+    <message>
+        <source>Spelling of the patches</source>
+        <translation>Spelling of the patches</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Spelling of the patch for %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -821,25 +831,9 @@
         <translation>Changes</translation>
     </message>
     <message>
-        <source>Path, such as /app/shop or /srv/</source>
-        <translation>Path, such as /app/shop or /srv/</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>Path</translation>
-    </message>
-    <message>
-        <source>Point in time</source>
-        <translation>Point in time</translation>
-    </message>
-    <message>
         <source>&amp;Compare With Now…</source>
-        <extracomment>Button beside a point in time.</extracomment>
+        <extracomment>Button: asks for an earlier point in time.</extracomment>
         <translation>&amp;Compare With Now…</translation>
-    </message>
-    <message>
-        <source>Lists what was different at that time, and lets you restore it</source>
-        <translation>Lists what was different at that time, and lets you restore it</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -944,17 +938,25 @@
         <translation>Each instance updates its host record when it gets a new configuration</translation>
     </message>
     <message>
-        <source>Filter by path, author, key or reason</source>
-        <translation>Filter by path, author, key or reason</translation>
-    </message>
-    <message>
         <source>State at</source>
-        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <extracomment>Label before a date and a time.</extracomment>
         <translation>State at</translation>
     </message>
     <message>
         <source>The history no longer has that change</source>
         <translation>The history no longer has that change</translation>
+    </message>
+    <message>
+        <source>Compare an earlier state with now</source>
+        <translation>Compare an earlier state with now</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Compare</translation>
+    </message>
+    <message>
+        <source>Lists what was different at an earlier time, and lets you restore it</source>
+        <translation>Lists what was different at an earlier time, and lets you restore it</translation>
     </message>
 </context>
 <context>
@@ -1077,7 +1079,6 @@
     <name>nesoi::CompareDialog</name>
     <message>
         <source>Differences: %1 of %2 are shown. Equal: %3.</source>
-        <extracomment>%1 to %3 are numbers of resources.</extracomment>
         <translation>Differences: %1 of %2 are shown. Equal: %3.</translation>
     </message>
     <message>
@@ -1215,6 +1216,77 @@
         <extracomment>%1: name of an application.</extracomment>
         <translation>The chosen keys were copied to %1</translation>
     </message>
+    <message>
+        <source>&amp;Try Again</source>
+        <translation>&amp;Try Again</translation>
+    </message>
+    <message>
+        <source>Cannot reach %1</source>
+        <extracomment>%1: name of a cluster, or address of a node.</extracomment>
+        <translation>Cannot reach %1</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>Nothing was compared</translation>
+    </message>
+    <message>
+        <source>Schemas and web-hooks are not compared.</source>
+        <translation>Schemas and web-hooks are not compared.</translation>
+    </message>
+    <message>
+        <source>Tokens, policies, secrets and rollouts are not compared.</source>
+        <translation>Tokens, policies, secrets and rollouts are not compared.</translation>
+    </message>
+    <message>
+        <source>The two applications are equal</source>
+        <translation>The two applications are equal</translation>
+    </message>
+    <message>
+        <source>No difference matches the filters</source>
+        <translation>No difference matches the filters</translation>
+    </message>
+    <message>
+        <source>No differences, but not everything could be compared</source>
+        <translation>No differences, but not everything could be compared</translation>
+    </message>
+    <message>
+        <source>Only the hosts differ</source>
+        <translation>Only the hosts differ</translation>
+    </message>
+    <message>
+        <source>No application matches %1 or %2</source>
+        <extracomment>Both are patterns for names, such as staging-*.</extracomment>
+        <translation>No application matches %1 or %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln pair(s) of applications</source>
+        <translation>
+            <numerusform>Equal: %Ln pair of applications</numerusform>
+            <numerusform>Equal: %Ln pairs of applications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each node</source>
+        <translation>
+            <numerusform>Equal: %Ln resource on each node</numerusform>
+            <numerusform>Equal: %Ln resources on each node</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each side</source>
+        <translation>
+            <numerusform>Equal: %Ln resource on each side</numerusform>
+            <numerusform>Equal: %Ln resources on each side</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Filter by name</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Application</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1257,6 +1329,30 @@
         <source>&amp;Application</source>
         <translation>&amp;Application</translation>
     </message>
+    <message>
+        <source>Each pattern must be a valid name with exactly one *.</source>
+        <translation>Each pattern must be a valid name with exactly one *.</translation>
+    </message>
+    <message>
+        <source>The two patterns must differ.</source>
+        <translation>The two patterns must differ.</translation>
+    </message>
+    <message>
+        <source>&amp;Pairs of applications in this cluster</source>
+        <translation>&amp;Pairs of applications in this cluster</translation>
+    </message>
+    <message>
+        <source>Pattern for the left side</source>
+        <translation>Pattern for the left side</translation>
+    </message>
+    <message>
+        <source>Pattern for the right side</source>
+        <translation>Pattern for the right side</translation>
+    </message>
+    <message>
+        <source>The * stands for the part of the name that both applications of a pair share.</source>
+        <translation>The * stands for the part of the name that both applications of a pair share.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Comparisons</name>
@@ -1288,6 +1384,10 @@
     <message>
         <source>Configuration</source>
         <translation>Configuration</translation>
+    </message>
+    <message>
+        <source>The configuration has an error. To fix it, show the file for all instances.</source>
+        <translation>The configuration has an error. To fix it, show the file for all instances.</translation>
     </message>
 </context>
 <context>
@@ -1344,6 +1444,10 @@
         <source>Click to choose another connection.</source>
         <translation>Click to choose another connection.</translation>
     </message>
+    <message>
+        <source>Sign-in needed</source>
+        <translation>Sign-in needed</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionControl</name>
@@ -1381,6 +1485,14 @@
         <source>%1 could not be imported</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>%1 could not be imported</translation>
+    </message>
+    <message>
+        <source>Cannot check whether the context file is for this cluster</source>
+        <translation>Cannot check whether the context file is for this cluster</translation>
+    </message>
+    <message>
+        <source>Your token has expired.</source>
+        <translation>Your token has expired.</translation>
     </message>
 </context>
 <context>
@@ -1788,6 +1900,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Needs no approval, but keeps the canary and the rollback.</source>
         <translation>Needs no approval, but keeps the canary and the rollback.</translation>
     </message>
+    <message>
+        <source>Shows or hides the options of the rollout.</source>
+        <translation>Shows or hides the options of the rollout.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -2062,6 +2178,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Now</source>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>Now</translation>
+    </message>
+    <message>
+        <source>Your last edit for “%1” in %2 was not kept</source>
+        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
+        <translation>Your last edit for “%1” in %2 was not kept</translation>
+    </message>
+    <message>
+        <source>It could not become a patch.</source>
+        <translation>It could not become a patch.</translation>
+    </message>
+    <message>
+        <source>Copy the text</source>
+        <translation>Copy the text</translation>
     </message>
 </context>
 <context>
@@ -2568,6 +2697,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln web-hooks selected</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deliveries</source>
+        <extracomment>Tab: the notifications that were sent to a web-hook.</extracomment>
+        <translation>Deliveries</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HostForm</name>
@@ -2788,7 +2922,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3f9c2ab&quot;.</extracomment>
         <translation>Configuration</translation>
     </message>
     <message>
@@ -2810,29 +2944,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Labels</source>
         <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
         <translation>Labels</translation>
-    </message>
-    <message>
-        <source>current, refused the change</source>
-        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
-        <translation>current, refused the change</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>refused</translation>
-    </message>
-    <message>
-        <source>current</source>
-        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
-        <translation>current</translation>
-    </message>
-    <message>
-        <source>old</source>
-        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
-        <translation>old</translation>
-    </message>
-    <message>
-        <source>trying</source>
-        <translation>trying</translation>
     </message>
     <message>
         <source>Its --verify command did not accept the change.</source>
@@ -2921,6 +3032,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
         <translation>A site was lost: %1</translation>
     </message>
+    <message>
+        <source>%1 (refused %2)</source>
+        <extracomment>About a host. %1: such as &quot;shop: 3f9c2ab&quot;; %2: the name of a later version.</extracomment>
+        <translation>%1 (refused %2)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2982,10 +3098,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Version</translation>
     </message>
     <message>
-        <source>Labels</source>
-        <translation>Labels</translation>
-    </message>
-    <message>
         <source>Patches</source>
         <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
         <translation>Patches</translation>
@@ -2995,34 +3107,104 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>State</translation>
     </message>
     <message>
-        <source>health check failing (%1)</source>
-        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
-        <translation>health check failing (%1)</translation>
+        <source>Site</source>
+        <extracomment>Title of a column: a data centre, for example.</extracomment>
+        <translation>Site</translation>
     </message>
     <message>
-        <source>not registered, may be restarting</source>
-        <extracomment>State of an instance during a rollout.</extracomment>
-        <translation>not registered, may be restarting</translation>
+        <source>Since %1</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Since %1</translation>
     </message>
     <message>
-        <source>refused the current version: %1</source>
-        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
-        <translation>refused the current version: %1</translation>
+        <source>Reason</source>
+        <extracomment>Title of a column: why an instance has its state or its version.</extracomment>
+        <translation>Reason</translation>
     </message>
     <message>
-        <source>(not known)</source>
-        <translation>(not known)</translation>
+        <source>waiting</source>
+        <extracomment>State of an instance: it has no configuration yet.</extracomment>
+        <translation>waiting</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>starting</translation>
+    </message>
+    <message>
+        <source>serving</source>
+        <extracomment>State of an instance: it is healthy, and gets requests.</extracomment>
+        <translation>serving</translation>
+    </message>
+    <message>
+        <source>unhealthy</source>
+        <translation>unhealthy</translation>
+    </message>
+    <message>
+        <source>restarting</source>
+        <translation>restarting</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>crashed</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>stopped</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <extracomment>State of an instance: its heartbeats have stopped.</extracomment>
+        <translation>silent</translation>
+    </message>
+    <message>
+        <source>token refused</source>
+        <translation>token refused</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unknown</translation>
+    </message>
+    <message>
+        <source>stored (%1)</source>
+        <extracomment>These are about the version of a configuration that an instance runs. %1: its name, such as 3f9c2ab.</extracomment>
+        <translation>stored (%1)</translation>
+    </message>
+    <message>
+        <source>unconfirmed (%1)</source>
+        <translation>unconfirmed (%1)</translation>
+    </message>
+    <message>
+        <source>trying (%1)</source>
+        <translation>trying (%1)</translation>
+    </message>
+    <message>
+        <source>old (%1)</source>
+        <translation>old (%1)</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>The version of an instance that has no configuration.</extracomment>
+        <translation>none</translation>
+    </message>
+    <message>
+        <source>Refused the stored version. %1</source>
+        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
+        <translation>Refused the stored version. %1</translation>
+    </message>
+    <message>
+        <source>Its file is current, but its program was not restarted or signalled.</source>
+        <translation>Its file is current, but its program was not restarted or signalled.</translation>
+    </message>
+    <message>
+        <source>Its token may not read the application.</source>
+        <translation>Its token may not read the application.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::InstancesLine</name>
-    <message>
-        <source>Saved version: %1 of %2 instances use it</source>
-        <translation>Saved version: %1 of %2 instances use it</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln refused</source>
-        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1, %Ln refused</numerusform>
             <numerusform>%1, %Ln refused</numerusform>
@@ -3030,43 +3212,80 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message numerus="yes">
         <source>%1, %Ln in a rollout</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1, %Ln in a rollout</numerusform>
             <numerusform>%1, %Ln in a rollout</numerusform>
         </translation>
     </message>
     <message>
-        <source>No live instance uses this application.</source>
-        <translation>No live instance uses this application.</translation>
+        <source>No instance is in service</source>
+        <translation>No instance is in service</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Health and running version unknown</translation>
     </message>
     <message numerus="yes">
-        <source>0 of %Ln instance(s) healthy</source>
+        <source>%L1 of %Ln instance(s) healthy</source>
         <translation>
-            <numerusform>0 of %Ln instance healthy</numerusform>
-            <numerusform>0 of %Ln instances healthy</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln unhealthy</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln unhealthy</numerusform>
-            <numerusform>%1, %Ln unhealthy</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln expired</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln expired</numerusform>
-            <numerusform>%1, %Ln expired</numerusform>
+            <numerusform>%L1 of %Ln instance healthy</numerusform>
+            <numerusform>%L1 of %Ln instances healthy</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 (your token may not see all unhealthy ones)</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>%1 (your token may not see all unhealthy ones)</translation>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, as far as known</translation>
+    </message>
+    <message>
+        <source>Stored version on %L1 of %L2</source>
+        <extracomment>%1 and %2: numbers of instances.</extracomment>
+        <translation>Stored version on %L1 of %L2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unconfirmed</source>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln unconfirmed</numerusform>
+            <numerusform>%1, %Ln unconfirmed</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesTab</name>
+    <message>
+        <source>Instances</source>
+        <extracomment>Title of a tab: the running copies of an application&apos;s program.</extracomment>
+        <translation>Instances</translation>
+    </message>
+    <message>
+        <source>Restore Working Version…</source>
+        <translation>Restore Working Version…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
+        <translation>Difference</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
+        <translation>Timeline</translation>
+    </message>
+    <message>
+        <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
+        <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
+        <translation>Taking turns: %L1 done, %L2 trying, %L3 waiting</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>No instance is registered. Start one with: %1</translation>
     </message>
 </context>
 <context>
@@ -3230,17 +3449,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nesoi Console</translation>
     </message>
     <message>
-        <source>&amp;Retry now</source>
-        <translation>&amp;Retry now</translation>
-    </message>
-    <message>
         <source>%1 can&apos;t be reached</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 can&apos;t be reached</translation>
-    </message>
-    <message>
-        <source>The console keeps trying to connect.</source>
-        <translation>The console keeps trying to connect.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3356,21 +3567,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::MemberModel</name>
     <message>
-        <source>leader, connected</source>
-        <extracomment>Of a member: it is the leader of the cluster, and the console is connected to it.</extracomment>
-        <translation>leader, connected</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <extracomment>Of a member: it is the leader of the cluster.</extracomment>
-        <translation>leader</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <extracomment>Of a member: the console is connected to it.</extracomment>
-        <translation>connected</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <extracomment>A number of milliseconds.</extracomment>
         <translation>%1 ms</translation>
@@ -3386,7 +3582,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Role</source>
-        <extracomment>Title of a column: whether a member is the leader, and whether the console is connected to it.</extracomment>
+        <extracomment>Title of a column: whether a member is the leader or a voter, and whether the console is connected to it.</extracomment>
         <translation>Role</translation>
     </message>
     <message>
@@ -3419,14 +3615,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Memory</translation>
     </message>
     <message>
-        <source>Data size</source>
-        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
-        <translation>Data size</translation>
+        <source>unknown</source>
+        <extracomment>Of the memory or the number of resources of a member.</extracomment>
+        <translation>unknown</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <extracomment>Of the memory or the data size of a member.</extracomment>
-        <translation>unknown</translation>
+        <source>Resources</source>
+        <extracomment>Title of a column: how many resources a member stores.</extracomment>
+        <translation>Resources</translation>
+    </message>
+    <message>
+        <source>Applications, schemas, web-hooks, hosts, and the marks of hosts that are out of service.</source>
+        <translation>Applications, schemas, web-hooks, hosts, and the marks of hosts that are out of service.</translation>
     </message>
 </context>
 <context>
@@ -3546,6 +3746,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
         <translation>%1 s ago</translation>
     </message>
+    <message>
+        <source>voter</source>
+        <extracomment>Mark of a node that counts towards the majority</extracomment>
+        <translation>voter</translation>
+    </message>
+    <message>
+        <source>outgoing voter</source>
+        <extracomment>Mark of a node that counts towards the majority until the change of the voters is complete</extracomment>
+        <translation>outgoing voter</translation>
+    </message>
+    <message>
+        <source>The last change of the voters is not complete. Keep the former voters running.</source>
+        <translation>The last change of the voters is not complete. Keep the former voters running.</translation>
+    </message>
+    <message>
+        <source>No voters are declared, so all nodes that have not left count towards the majority.</source>
+        <translation>No voters are declared, so all nodes that have not left count towards the majority.</translation>
+    </message>
+    <message>
+        <source>Live voters: %L1 of %L2. A majority needs %L3.</source>
+        <extracomment>%1 to %3 are numbers of nodes.</extracomment>
+        <translation>Live voters: %L1 of %L2. A majority needs %L3.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3594,14 +3817,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Map</translation>
     </message>
     <message>
-        <source>Cluster plots</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Cluster plots</translation>
+        <source>Co&amp;mpare With This Node</source>
+        <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
+        <translation>Co&amp;mpare With This Node</translation>
     </message>
     <message>
-        <source>Node plots</source>
-        <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Node plots</translation>
+        <source>Plots</source>
+        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
+        <translation>Plots</translation>
     </message>
 </context>
 <context>
@@ -3763,6 +3986,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>failed (5xx)</source>
         <translation>failed (5xx)</translation>
     </message>
+    <message>
+        <source>Writes per second in the whole cluster</source>
+        <extracomment>Title of a plot, with the unit.</extracomment>
+        <translation>Writes per second in the whole cluster</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OfflineNotice</name>
@@ -3802,6 +4030,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Sign In…</source>
         <translation>Sign In…</translation>
+    </message>
+    <message>
+        <source>This is the last known state. Sign in to continue. Your unsent changes are kept.</source>
+        <translation>This is the last known state. Sign in to continue. Your unsent changes are kept.</translation>
     </message>
 </context>
 <context>
@@ -3907,6 +4139,55 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The warning could not be acknowledged</source>
         <translation>The warning could not be acknowledged</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchBar</name>
+    <message>
+        <source>Overridden for %1</source>
+        <translation>Overridden for %1</translation>
+    </message>
+    <message>
+        <source>All instances</source>
+        <translation>All instances</translation>
+    </message>
+    <message>
+        <source>Show for</source>
+        <extracomment>Before a list with &quot;All instances&quot;, labels and instances. It chooses whose configuration file is shown.</extracomment>
+        <translation>Show for</translation>
+    </message>
+    <message>
+        <source>A patch keeps only your values, not your comments, order or layout.</source>
+        <translation>A patch keeps only your values, not your comments, order or layout.</translation>
+    </message>
+    <message>
+        <source>This instance gets this file. To edit it, choose a label or all instances.</source>
+        <translation>This instance gets this file. To edit it, choose a label or all instances.</translation>
+    </message>
+    <message>
+        <source>Values that you change here become the patch for “%1”.</source>
+        <extracomment>%1: a label of instances, or the name of a host.</extracomment>
+        <translation>Values that you change here become the patch for “%1”.</translation>
+    </message>
+    <message>
+        <source>Patches override the marked lines.</source>
+        <translation>Patches override the marked lines.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchEdit</name>
+    <message>
+        <source>The file has a syntax error.</source>
+        <translation>The file has a syntax error.</translation>
+    </message>
+    <message>
+        <source>A patch needs a file with keys at its top level.</source>
+        <translation>A patch needs a file with keys at its top level.</translation>
+    </message>
+    <message>
+        <source>A patch cannot hold this change of “%1”. It cannot set null, and changes only the first document of a file. Make the change for all instances.</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. Do not translate &quot;null&quot;.</extracomment>
+        <translation>A patch cannot hold this change of “%1”. It cannot set null, and changes only the first document of a file. Make the change for all instances.</translation>
     </message>
 </context>
 <context>
@@ -4248,8 +4529,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</translation>
     </message>
     <message>
-        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
-        <translation>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</translation>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Instances” leads back to the version that works.</source>
+        <translation>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Instances” leads back to the version that works.</translation>
     </message>
 </context>
 <context>
@@ -4644,10 +4925,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>There are no policies yet</translation>
     </message>
     <message>
-        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
-        <translation>A policy protects applications: each change needs a rollout, and perhaps approvals.</translation>
-    </message>
-    <message>
         <source>If several policies cover an application or a service, only the most specific one applies.</source>
         <translation>If several policies cover an application or a service, only the most specific one applies.</translation>
     </message>
@@ -4658,6 +4935,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Requires</source>
         <translation>Requires</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals. For services, it sets a floor and a restart budget.</source>
+        <translation>A policy protects applications: each change needs a rollout, and perhaps approvals. For services, it sets a floor and a restart budget.</translation>
     </message>
 </context>
 <context>
@@ -4766,6 +5047,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Restart budget</source>
         <translation>Restart budget</translation>
     </message>
+    <message>
+        <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
+        <translation>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyLock</name>
+    <message>
+        <source>Protected</source>
+        <extracomment>Beside the name of an application that a policy covers.</extracomment>
+        <translation>Protected</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4867,13 +5160,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 may no longer change %2 in an emergency.</translation>
     </message>
     <message>
-        <source>Simultaneous restarts are limited to %1.</source>
+        <source>The restart budget is %1.</source>
         <extracomment>%1: a number of instances or a percentage.</extracomment>
-        <translation>Simultaneous restarts are limited to %1.</translation>
+        <translation>The restart budget is %1.</translation>
     </message>
     <message>
-        <source>Restart budget</source>
-        <translation>Restart budget</translation>
+        <source>Budget %1</source>
+        <extracomment>What a policy requires, in very few words. The restart budget is a number of instances or a percentage.</extracomment>
+        <translation>Budget %1</translation>
+    </message>
+    <message>
+        <source>%1% floor, budget %2</source>
+        <translation>%1% floor, budget %2</translation>
     </message>
 </context>
 <context>
@@ -5579,6 +5877,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
         <translation>Correct the field “%1”. %2</translation>
     </message>
+    <message>
+        <source>Add Wave</source>
+        <extracomment>Button: opens a list of labels. The chosen one becomes the next wave of a rollout.</extracomment>
+        <translation>Add Wave</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>%1: title of a field. %2: its value.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No running instance is known in these waves: %1</source>
+        <extracomment>%1: one or more labels.</extracomment>
+        <translation>No running instance is known in these waves: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -5727,11 +6040,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rollout in step %1 of %2</translation>
     </message>
     <message>
-        <source>In this step: %1. Bake time: %2.</source>
-        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
-        <translation>In this step: %1. Bake time: %2.</translation>
-    </message>
-    <message>
         <source>Being promoted</source>
         <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
         <translation>Being promoted</translation>
@@ -5763,10 +6071,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Another change to the application has ended the rollout.</translation>
     </message>
     <message>
-        <source>Reading the rollout…</source>
-        <translation>Reading the rollout…</translation>
-    </message>
-    <message>
         <source>This node is too old for rollouts and schemas</source>
         <translation>This node is too old for rollouts and schemas</translation>
     </message>
@@ -5783,14 +6087,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Your token does not have permission to read it.</translation>
     </message>
     <message>
-        <source>No rollout yet</source>
-        <translation>No rollout yet</translation>
-    </message>
-    <message>
-        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
-        <translation>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</translation>
-    </message>
-    <message>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>Started by %1, %2.</translation>
@@ -5798,11 +6094,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Reason: %1</source>
         <translation>Reason: %1</translation>
-    </message>
-    <message>
-        <source>Rollout</source>
-        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
-        <translation>Rollout</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -5837,18 +6128,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show</source>
         <translation>Show</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>Now</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>Before</translation>
-    </message>
-    <message>
-        <source>With the rollout</source>
-        <translation>With the rollout</translation>
     </message>
     <message>
         <source>Save or discard your edits first.</source>
@@ -5950,16 +6229,40 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>Lost sites: %1</translation>
     </message>
-    <message>
-        <source>The application has changed since. The tab “Status” shows its latest change.</source>
-        <translation>The application has changed since. The tab “Status” shows its latest change.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
         <source>Showing this rollout requires a newer release of the console.</source>
         <translation>Showing this rollout requires a newer release of the console.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RunningDiff</name>
+    <message>
+        <source>Before</source>
+        <translation>Before</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Now</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>With the rollout</translation>
+    </message>
+    <message>
+        <source>Works (%1)</source>
+        <extracomment>Titles of two versions of a configuration. %1: the name of the version, such as 3f9c2ab.</extracomment>
+        <translation>Works (%1)</translation>
+    </message>
+    <message>
+        <source>Running (%1)</source>
+        <translation>Running (%1)</translation>
+    </message>
+    <message>
+        <source>Stored (%1)</source>
+        <translation>Stored (%1)</translation>
     </message>
 </context>
 <context>
@@ -6223,6 +6526,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>To use this secret, write %1 in a configuration.</source>
         <translation>To use this secret, write %1 in a configuration.</translation>
     </message>
+    <message>
+        <source>its programs may still use this version</source>
+        <translation>its programs may still use this version</translation>
+    </message>
+    <message>
+        <source>its instances may fall back to this version</source>
+        <translation>its instances may fall back to this version</translation>
+    </message>
+    <message>
+        <source>its instances still use this version</source>
+        <translation>its instances still use this version</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) still use this version</source>
+        <translation>
+            <numerusform>%Ln instance still uses this version</numerusform>
+            <numerusform>%Ln instances still use this version</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stored, but another version is still needed</source>
+        <translation>stored, but another version is still needed</translation>
+    </message>
+    <message>
+        <source>stored; what runs is unknown</source>
+        <translation>stored; what runs is unknown</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SecretField</name>
@@ -6339,18 +6669,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>Roll out version %1 of the secret %2</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::SeriesLegend</name>
-    <message>
-        <source>Show all</source>
-        <extracomment>Button next to a plot, if some of its lines are hidden</extracomment>
-        <translation>Show all</translation>
-    </message>
-    <message>
-        <source>Lines of the plots</source>
-        <translation>Lines of the plots</translation>
     </message>
 </context>
 <context>
@@ -6605,6 +6923,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Put Back in Service…</source>
         <translation>Put Back in Service…</translation>
     </message>
+    <message>
+        <source>Show Form</source>
+        <translation>Show Form</translation>
+    </message>
+    <message>
+        <source>Hide Form</source>
+        <translation>Hide Form</translation>
+    </message>
+    <message>
+        <source>An instance of “nesoi run” has registered this host, and reverts your edits.</source>
+        <translation>An instance of “nesoi run” has registered this host, and reverts your edits.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ShortcutsDialog</name>
@@ -6683,11 +7013,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2, needs attention</translation>
     </message>
-    <message>
-        <source>%1, %2</source>
-        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
-        <translation>%1, %2</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln change(s) waiting for approval</source>
         <extracomment>%1 is the name of a page.</extracomment>
@@ -6695,6 +7020,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln change waiting for approval</numerusform>
             <numerusform>%1, %Ln changes waiting for approval</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, %2, critical</source>
+        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
+        <translation>%1, %2, critical</translation>
     </message>
 </context>
 <context>
@@ -6761,6 +7091,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
         <translation>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</translation>
     </message>
+    <message>
+        <source>Your token has expired. Enter another one.</source>
+        <translation>Your token has expired. Enter another one.</translation>
+    </message>
+    <message>
+        <source>&amp;Import a Context File…</source>
+        <translation>&amp;Import a Context File…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusList</name>
@@ -6784,6 +7122,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Acknowledge</source>
         <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
         <translation>Acknowledge</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <extracomment>When a problem began. %1: a date and a time, or a text such as &quot;2 min ago&quot;.</extracomment>
+        <translation>%1 or earlier</translation>
     </message>
 </context>
 <context>
@@ -6819,13 +7162,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restart their programs, or delete the hosts that are gone for good.</source>
         <translation>Restart their programs, or delete the hosts that are gone for good.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln delivery attempt(s) failed.</source>
-        <translation>
-            <numerusform>%Ln delivery attempt failed.</numerusform>
-            <numerusform>%Ln delivery attempts failed.</numerusform>
-        </translation>
     </message>
     <message>
         <source>See its deliveries for the cause, and check the receiver.</source>
@@ -7341,45 +7677,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
         <translation>Revoke, rotate or destroy them again. Then acknowledge this warning.</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::StatusView</name>
     <message>
-        <source>Instances</source>
-        <translation>Instances</translation>
+        <source>Undo the deletion of %1, or stop these instances.</source>
+        <translation>Undo the deletion of %1, or stop these instances.</translation>
     </message>
     <message>
-        <source>Status</source>
-        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
-        <translation>Status</translation>
+        <source>Create %1, or correct --app of these instances.</source>
+        <translation>Create %1, or correct --app of these instances.</translation>
     </message>
     <message>
-        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
-        <translation>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</translation>
-    </message>
-    <message>
-        <source>Reading hosts…</source>
-        <translation>Reading hosts…</translation>
-    </message>
-    <message>
-        <source>No instance is registered. Start one with: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>No instance is registered. Start one with: %1</translation>
+        <source>See the logs of these instances to find out why they wait for %1.</source>
+        <translation>See the logs of these instances to find out why they wait for %1.</translation>
     </message>
     <message numerus="yes">
-        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <source>%Ln delivery attempt(s) to a web-hook failed.</source>
         <translation>
-            <numerusform>This version runs on %Ln unhealthy instance.</numerusform>
-            <numerusform>This version runs on %Ln unhealthy instances.</numerusform>
+            <numerusform>%Ln delivery attempt to a web-hook failed.</numerusform>
+            <numerusform>%Ln delivery attempts to a web-hook failed.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Undo…</source>
-        <translation>Undo…</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>Restore…</translation>
+        <source>The health of its instances is unknown, because this node is too old.</source>
+        <translation>The health of its instances is unknown, because this node is too old.</translation>
     </message>
 </context>
 <context>
@@ -7470,41 +7789,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
         <translation>not known</translation>
     </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <extracomment>At the end of a list of values that is too long</extracomment>
-        <translation>
-            <numerusform>and %Ln more</numerusform>
-            <numerusform>and %Ln more</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
-    <name>nesoi::TimePlots</name>
+    <name>nesoi::TimelineView</name>
     <message>
-        <source>%1: almost certainly dead</source>
-        <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
-        <translation>%1: almost certainly dead</translation>
+        <source>Undo…</source>
+        <translation>Undo…</translation>
     </message>
     <message>
-        <source>Writes per second</source>
-        <extracomment>Title of a plot, with the unit: writes in the whole cluster</extracomment>
-        <translation>Writes per second</translation>
-    </message>
-    <message>
-        <source>over %1: lagging</source>
-        <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
-        <translation>over %1: lagging</translation>
-    </message>
-    <message>
-        <source>Seconds since the last comparison</source>
-        <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
-        <translation>Seconds since the last comparison</translation>
-    </message>
-    <message>
-        <source>Suspicion of failure (phi)</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Suspicion of failure (phi)</translation>
+        <source>Restore…</source>
+        <translation>Restore…</translation>
     </message>
 </context>
 <context>
@@ -7689,6 +7983,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Rotate</source>
         <translation>Rotate</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>expired</translation>
     </message>
 </context>
 <context>
@@ -7925,6 +8223,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Title of a column: the short name of a version of a resource, such as 3f9c2ab.</extracomment>
         <translation>Version</translation>
     </message>
+    <message>
+        <source>secret %1</source>
+        <extracomment>Among the keys that a change has changed. %1: name of a secret.</extracomment>
+        <translation>secret %1</translation>
+    </message>
+    <message>
+        <source>put back in service</source>
+        <extracomment>What happened to a host.</extracomment>
+        <translation>put back in service</translation>
+    </message>
+    <message>
+        <source>taken out of service</source>
+        <translation>taken out of service</translation>
+    </message>
+    <message>
+        <source>Proposed by %1</source>
+        <extracomment>%1: name of a user.</extracomment>
+        <translation>Proposed by %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::WelcomePage</name>
@@ -7942,7 +8259,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;Connect</source>
-        <extracomment>Button: connects to a cluster.</extracomment>
         <translation>&amp;Connect</translation>
     </message>
     <message>
@@ -7959,10 +8275,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>No cluster yet?</translation>
     </message>
     <message>
-        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
-        <translation>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</translation>
-    </message>
-    <message>
         <source>Command that starts a cluster</source>
         <translation>Command that starts a cluster</translation>
     </message>
@@ -7975,6 +8287,20 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Import a context file…</source>
         <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
         <translation>&amp;Import a context file…</translation>
+    </message>
+    <message>
+        <source>The console keeps trying to connect.</source>
+        <translation>The console keeps trying to connect.</translation>
+    </message>
+    <message>
+        <source>&amp;Retry now</source>
+        <extracomment>Button: connects to a cluster.</extracomment>
+        <translation>&amp;Retry now</translation>
+    </message>
+    <message>
+        <source>To start a node on this computer, run this command. Then connect to 127.0.0.1:%1.</source>
+        <extracomment>%1 is a port.</extracomment>
+        <translation>To start a node on this computer, run this command. Then connect to 127.0.0.1:%1.</translation>
     </message>
 </context>
 <context>
@@ -8070,6 +8396,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Import a Context File…</source>
         <translation>Import a Context File…</translation>
+    </message>
+    <message>
+        <source>Undo Last Cha&amp;nge…</source>
+        <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
+        <translation>Undo Last Cha&amp;nge…</translation>
     </message>
 </context>
 </TS>

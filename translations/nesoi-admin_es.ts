@@ -614,14 +614,6 @@
 <context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
-        <source>Key, such as pool.max</source>
-        <translation>Clave, como pool.max</translation>
-    </message>
-    <message>
-        <source>Author</source>
-        <translation>Autor</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>Periodo</translation>
     </message>
@@ -648,6 +640,15 @@
     <message>
         <source>End of the time range</source>
         <translation>Fin del periodo</translation>
+    </message>
+    <message>
+        <source>Filter by any word, or like this: %1</source>
+        <extracomment>%1: an example of a filter.</extracomment>
+        <translation>Filtre por cualquier palabra o así: %1</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Filtrar por ruta, autor, clave o motivo</translation>
     </message>
 </context>
 <context>
@@ -766,6 +767,15 @@
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (fuera de la configuración)</translation>
     </message>
+    <message>
+        <source>Spelling of the patches</source>
+        <translation>Escritura de los parches</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Escritura del parche para %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -821,25 +831,9 @@
         <translation>Cambios</translation>
     </message>
     <message>
-        <source>Path, such as /app/shop or /srv/</source>
-        <translation>Ruta, por ejemplo /app/shop o /srv/</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>Ruta</translation>
-    </message>
-    <message>
-        <source>Point in time</source>
-        <translation>Momento</translation>
-    </message>
-    <message>
         <source>&amp;Compare With Now…</source>
-        <extracomment>Button beside a point in time.</extracomment>
+        <extracomment>Button: asks for an earlier point in time.</extracomment>
         <translation>&amp;Comparar con ahora…</translation>
-    </message>
-    <message>
-        <source>Lists what was different at that time, and lets you restore it</source>
-        <translation>Muestra qué era distinto en ese momento y puede recuperarlo</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -944,17 +938,25 @@
         <translation>Cada instancia cambia su host cuando recibe una configuración nueva</translation>
     </message>
     <message>
-        <source>Filter by path, author, key or reason</source>
-        <translation>Filtrar por ruta, autor, clave o motivo</translation>
-    </message>
-    <message>
         <source>State at</source>
-        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <extracomment>Label before a date and a time.</extracomment>
         <translation>Estado del</translation>
     </message>
     <message>
         <source>The history no longer has that change</source>
         <translation>Ese cambio ya no está en el historial</translation>
+    </message>
+    <message>
+        <source>Compare an earlier state with now</source>
+        <translation>Comparar un estado anterior con el actual</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Comparar</translation>
+    </message>
+    <message>
+        <source>Lists what was different at an earlier time, and lets you restore it</source>
+        <translation>Muestra qué era distinto en un momento anterior y permite restaurarlo</translation>
     </message>
 </context>
 <context>
@@ -1077,7 +1079,6 @@
     <name>nesoi::CompareDialog</name>
     <message>
         <source>Differences: %1 of %2 are shown. Equal: %3.</source>
-        <extracomment>%1 to %3 are numbers of resources.</extracomment>
         <translation>Diferencias: se muestran %1 de %2. Iguales: %3.</translation>
     </message>
     <message>
@@ -1215,6 +1216,77 @@
         <extracomment>%1: name of an application.</extracomment>
         <translation>Las claves elegidas se copiaron a %1</translation>
     </message>
+    <message>
+        <source>&amp;Try Again</source>
+        <translation>Rein&amp;tentar</translation>
+    </message>
+    <message>
+        <source>Cannot reach %1</source>
+        <extracomment>%1: name of a cluster, or address of a node.</extracomment>
+        <translation>No se alcanza %1</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>No se comparó nada</translation>
+    </message>
+    <message>
+        <source>Schemas and web-hooks are not compared.</source>
+        <translation>No se comparan esquemas ni web-hooks.</translation>
+    </message>
+    <message>
+        <source>Tokens, policies, secrets and rollouts are not compared.</source>
+        <translation>No se comparan tokens, políticas, secretos ni despliegues.</translation>
+    </message>
+    <message>
+        <source>The two applications are equal</source>
+        <translation>Las dos aplicaciones son iguales</translation>
+    </message>
+    <message>
+        <source>No difference matches the filters</source>
+        <translation>Ninguna diferencia coincide con los filtros</translation>
+    </message>
+    <message>
+        <source>No differences, but not everything could be compared</source>
+        <translation>No hay diferencias, pero no se pudo comparar todo</translation>
+    </message>
+    <message>
+        <source>Only the hosts differ</source>
+        <translation>Solo difieren los hosts</translation>
+    </message>
+    <message>
+        <source>No application matches %1 or %2</source>
+        <extracomment>Both are patterns for names, such as staging-*.</extracomment>
+        <translation>Ninguna aplicación coincide con %1 ni con %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln pair(s) of applications</source>
+        <translation>
+            <numerusform>Igual: %Ln par de aplicaciones</numerusform>
+            <numerusform>Iguales: %Ln pares de aplicaciones</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each node</source>
+        <translation>
+            <numerusform>Igual: %Ln recurso en cada nodo</numerusform>
+            <numerusform>Iguales: %Ln recursos en cada nodo</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each side</source>
+        <translation>
+            <numerusform>Igual: %Ln recurso en cada lado</numerusform>
+            <numerusform>Iguales: %Ln recursos en cada lado</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Filtrar por nombre</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Aplicación</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1257,6 +1329,30 @@
         <source>&amp;Application</source>
         <translation>A&amp;plicación</translation>
     </message>
+    <message>
+        <source>Each pattern must be a valid name with exactly one *.</source>
+        <translation>Cada patrón debe ser un nombre válido con exactamente un *.</translation>
+    </message>
+    <message>
+        <source>The two patterns must differ.</source>
+        <translation>Los dos patrones deben ser distintos.</translation>
+    </message>
+    <message>
+        <source>&amp;Pairs of applications in this cluster</source>
+        <translation>Pa&amp;res de aplicaciones de este clúster</translation>
+    </message>
+    <message>
+        <source>Pattern for the left side</source>
+        <translation>Patrón del lado izquierdo</translation>
+    </message>
+    <message>
+        <source>Pattern for the right side</source>
+        <translation>Patrón del lado derecho</translation>
+    </message>
+    <message>
+        <source>The * stands for the part of the name that both applications of a pair share.</source>
+        <translation>El * representa la parte del nombre que comparten las dos aplicaciones de un par.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Comparisons</name>
@@ -1288,6 +1384,10 @@
     <message>
         <source>Configuration</source>
         <translation>Configuración</translation>
+    </message>
+    <message>
+        <source>The configuration has an error. To fix it, show the file for all instances.</source>
+        <translation>La configuración tiene un error. Para corregirlo, muestre el archivo para todas las instancias.</translation>
     </message>
 </context>
 <context>
@@ -1344,6 +1444,10 @@
         <source>Click to choose another connection.</source>
         <translation>Haga clic para elegir otra conexión.</translation>
     </message>
+    <message>
+        <source>Sign-in needed</source>
+        <translation>Inicie sesión</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionControl</name>
@@ -1381,6 +1485,14 @@
         <source>%1 could not be imported</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>No se pudo importar %1</translation>
+    </message>
+    <message>
+        <source>Cannot check whether the context file is for this cluster</source>
+        <translation>No se puede comprobar si el archivo de contexto es de este clúster</translation>
+    </message>
+    <message>
+        <source>Your token has expired.</source>
+        <translation>Su token ha caducado.</translation>
     </message>
 </context>
 <context>
@@ -1788,6 +1900,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Needs no approval, but keeps the canary and the rollback.</source>
         <translation>No requiere aprobación, pero mantiene el canary y la reversión.</translation>
     </message>
+    <message>
+        <source>Shows or hides the options of the rollout.</source>
+        <translation>Muestra u oculta las opciones del despliegue.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -2062,6 +2178,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Now</source>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>Ahora</translation>
+    </message>
+    <message>
+        <source>Your last edit for “%1” in %2 was not kept</source>
+        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
+        <translation>No se conservó su última edición para «%1» en %2</translation>
+    </message>
+    <message>
+        <source>It could not become a patch.</source>
+        <translation>No se pudo convertir en un parche.</translation>
+    </message>
+    <message>
+        <source>Copy the text</source>
+        <translation>Copiar el texto</translation>
     </message>
 </context>
 <context>
@@ -2568,6 +2697,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln web-hooks seleccionados</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deliveries</source>
+        <extracomment>Tab: the notifications that were sent to a web-hook.</extracomment>
+        <translation>Entregas</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HostForm</name>
@@ -2788,7 +2922,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3f9c2ab&quot;.</extracomment>
         <translation>Configuración</translation>
     </message>
     <message>
@@ -2810,29 +2944,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Labels</source>
         <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
         <translation>Etiquetas</translation>
-    </message>
-    <message>
-        <source>current, refused the change</source>
-        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
-        <translation>actual, rechazó el cambio</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>rechazada</translation>
-    </message>
-    <message>
-        <source>current</source>
-        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
-        <translation>actual</translation>
-    </message>
-    <message>
-        <source>old</source>
-        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
-        <translation>antigua</translation>
-    </message>
-    <message>
-        <source>trying</source>
-        <translation>en prueba</translation>
     </message>
     <message>
         <source>Its --verify command did not accept the change.</source>
@@ -2921,6 +3032,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
         <translation>Se perdió un sitio: %1</translation>
     </message>
+    <message>
+        <source>%1 (refused %2)</source>
+        <extracomment>About a host. %1: such as &quot;shop: 3f9c2ab&quot;; %2: the name of a later version.</extracomment>
+        <translation>%1 (rechazó %2)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2982,10 +3098,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Versión</translation>
     </message>
     <message>
-        <source>Labels</source>
-        <translation>Etiquetas</translation>
-    </message>
-    <message>
         <source>Patches</source>
         <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
         <translation>Parches</translation>
@@ -2995,34 +3107,104 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Estado</translation>
     </message>
     <message>
-        <source>health check failing (%1)</source>
-        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
-        <translation>falla la comprobación de estado (%1)</translation>
+        <source>Site</source>
+        <extracomment>Title of a column: a data centre, for example.</extracomment>
+        <translation>Sitio</translation>
     </message>
     <message>
-        <source>not registered, may be restarting</source>
-        <extracomment>State of an instance during a rollout.</extracomment>
-        <translation>sin registrar, quizá reiniciándose</translation>
+        <source>Since %1</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Desde %1</translation>
     </message>
     <message>
-        <source>refused the current version: %1</source>
-        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
-        <translation>rechazó la versión actual: %1</translation>
+        <source>Reason</source>
+        <extracomment>Title of a column: why an instance has its state or its version.</extracomment>
+        <translation>Motivo</translation>
     </message>
     <message>
-        <source>(not known)</source>
-        <translation>(desconocidas)</translation>
+        <source>waiting</source>
+        <extracomment>State of an instance: it has no configuration yet.</extracomment>
+        <translation>en espera</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>iniciándose</translation>
+    </message>
+    <message>
+        <source>serving</source>
+        <extracomment>State of an instance: it is healthy, and gets requests.</extracomment>
+        <translation>en servicio</translation>
+    </message>
+    <message>
+        <source>unhealthy</source>
+        <translation>con fallos</translation>
+    </message>
+    <message>
+        <source>restarting</source>
+        <translation>reiniciándose</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>caída</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>detenida</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <extracomment>State of an instance: its heartbeats have stopped.</extracomment>
+        <translation>en silencio</translation>
+    </message>
+    <message>
+        <source>token refused</source>
+        <translation>token rechazado</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>desconocido</translation>
+    </message>
+    <message>
+        <source>stored (%1)</source>
+        <extracomment>These are about the version of a configuration that an instance runs. %1: its name, such as 3f9c2ab.</extracomment>
+        <translation>guardada (%1)</translation>
+    </message>
+    <message>
+        <source>unconfirmed (%1)</source>
+        <translation>sin confirmar (%1)</translation>
+    </message>
+    <message>
+        <source>trying (%1)</source>
+        <translation>en prueba (%1)</translation>
+    </message>
+    <message>
+        <source>old (%1)</source>
+        <translation>antigua (%1)</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>The version of an instance that has no configuration.</extracomment>
+        <translation>ninguna</translation>
+    </message>
+    <message>
+        <source>Refused the stored version. %1</source>
+        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
+        <translation>Rechazó la versión guardada. %1</translation>
+    </message>
+    <message>
+        <source>Its file is current, but its program was not restarted or signalled.</source>
+        <translation>Su archivo está al día, pero su programa no se reinició ni recibió una señal.</translation>
+    </message>
+    <message>
+        <source>Its token may not read the application.</source>
+        <translation>El token de la instancia no tiene permiso para leer la aplicación.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::InstancesLine</name>
-    <message>
-        <source>Saved version: %1 of %2 instances use it</source>
-        <translation>Versión guardada: en uso en %1 de %2 instancias</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln refused</source>
-        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1, rechazada por %Ln</numerusform>
             <numerusform>%1, rechazada por %Ln</numerusform>
@@ -3030,43 +3212,80 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message numerus="yes">
         <source>%1, %Ln in a rollout</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1, %Ln en un despliegue</numerusform>
             <numerusform>%1, %Ln en un despliegue</numerusform>
         </translation>
     </message>
     <message>
-        <source>No live instance uses this application.</source>
-        <translation>Ninguna instancia activa usa esta aplicación.</translation>
+        <source>No instance is in service</source>
+        <translation>Ninguna instancia está en servicio</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Estado y versión en ejecución desconocidos</translation>
     </message>
     <message numerus="yes">
-        <source>0 of %Ln instance(s) healthy</source>
+        <source>%L1 of %Ln instance(s) healthy</source>
         <translation>
-            <numerusform>0 de %Ln instancia sana</numerusform>
-            <numerusform>0 de %Ln instancias sanas</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln unhealthy</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln con fallos</numerusform>
-            <numerusform>%1, %Ln con fallos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln expired</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln caducada</numerusform>
-            <numerusform>%1, %Ln caducadas</numerusform>
+            <numerusform>%L1 de %Ln instancia sana</numerusform>
+            <numerusform>%L1 de %Ln instancias sanas</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 (your token may not see all unhealthy ones)</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>%1 (quizá su token no vea todas las que fallan)</translation>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, que se sepa</translation>
+    </message>
+    <message>
+        <source>Stored version on %L1 of %L2</source>
+        <extracomment>%1 and %2: numbers of instances.</extracomment>
+        <translation>Versión guardada en %L1 de %L2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unconfirmed</source>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln sin confirmar</numerusform>
+            <numerusform>%1, %Ln sin confirmar</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesTab</name>
+    <message>
+        <source>Instances</source>
+        <extracomment>Title of a tab: the running copies of an application&apos;s program.</extracomment>
+        <translation>Instancias</translation>
+    </message>
+    <message>
+        <source>Restore Working Version…</source>
+        <translation>Restaurar versión operativa…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
+        <translation>Diferencia</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
+        <translation>Cronología</translation>
+    </message>
+    <message>
+        <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
+        <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
+        <translation>Por turnos: %L1 con el cambio, %L2 en prueba, %L3 en espera</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>Este nodo es demasiado antiguo para listar instancias. Actualícelo a la versión 0.5.0 o posterior.</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>No hay instancias registradas. Inicie una con: %1</translation>
     </message>
 </context>
 <context>
@@ -3230,17 +3449,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Consola de Nesoi</translation>
     </message>
     <message>
-        <source>&amp;Retry now</source>
-        <translation>&amp;Reintentar ahora</translation>
-    </message>
-    <message>
         <source>%1 can&apos;t be reached</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>No se alcanza %1</translation>
-    </message>
-    <message>
-        <source>The console keeps trying to connect.</source>
-        <translation>La consola sigue intentando conectarse.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3356,21 +3567,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::MemberModel</name>
     <message>
-        <source>leader, connected</source>
-        <extracomment>Of a member: it is the leader of the cluster, and the console is connected to it.</extracomment>
-        <translation>líder, conectado</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <extracomment>Of a member: it is the leader of the cluster.</extracomment>
-        <translation>líder</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <extracomment>Of a member: the console is connected to it.</extracomment>
-        <translation>conectado</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <extracomment>A number of milliseconds.</extracomment>
         <translation>%1 ms</translation>
@@ -3386,7 +3582,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Role</source>
-        <extracomment>Title of a column: whether a member is the leader, and whether the console is connected to it.</extracomment>
+        <extracomment>Title of a column: whether a member is the leader or a voter, and whether the console is connected to it.</extracomment>
         <translation>Papel</translation>
     </message>
     <message>
@@ -3419,14 +3615,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Memoria</translation>
     </message>
     <message>
-        <source>Data size</source>
-        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
-        <translation>Datos</translation>
+        <source>unknown</source>
+        <extracomment>Of the memory or the number of resources of a member.</extracomment>
+        <translation>desconocido</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <extracomment>Of the memory or the data size of a member.</extracomment>
-        <translation>desconocido</translation>
+        <source>Resources</source>
+        <extracomment>Title of a column: how many resources a member stores.</extracomment>
+        <translation>Recursos</translation>
+    </message>
+    <message>
+        <source>Applications, schemas, web-hooks, hosts, and the marks of hosts that are out of service.</source>
+        <translation>Aplicaciones, esquemas, web-hooks, hosts y las marcas de los hosts fuera de servicio.</translation>
     </message>
 </context>
 <context>
@@ -3546,6 +3746,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
         <translation>hace %1 s</translation>
     </message>
+    <message>
+        <source>voter</source>
+        <extracomment>Mark of a node that counts towards the majority</extracomment>
+        <translation>votante</translation>
+    </message>
+    <message>
+        <source>outgoing voter</source>
+        <extracomment>Mark of a node that counts towards the majority until the change of the voters is complete</extracomment>
+        <translation>votante saliente</translation>
+    </message>
+    <message>
+        <source>The last change of the voters is not complete. Keep the former voters running.</source>
+        <translation>El último cambio de nodos votantes no ha terminado. Mantenga en marcha los votantes anteriores.</translation>
+    </message>
+    <message>
+        <source>No voters are declared, so all nodes that have not left count towards the majority.</source>
+        <translation>No hay nodos votantes declarados, así que todos los nodos que no se han ido cuentan para la mayoría.</translation>
+    </message>
+    <message>
+        <source>Live voters: %L1 of %L2. A majority needs %L3.</source>
+        <extracomment>%1 to %3 are numbers of nodes.</extracomment>
+        <translation>Votantes activos: %L1 de %L2. La mayoría requiere %L3.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3594,14 +3817,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Mapa</translation>
     </message>
     <message>
-        <source>Cluster plots</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Gráficos del clúster</translation>
+        <source>Co&amp;mpare With This Node</source>
+        <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
+        <translation>Co&amp;mparar con este nodo</translation>
     </message>
     <message>
-        <source>Node plots</source>
-        <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Gráficos del nodo</translation>
+        <source>Plots</source>
+        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
+        <translation>Gráficos</translation>
     </message>
 </context>
 <context>
@@ -3763,6 +3986,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>failed (5xx)</source>
         <translation>fallidas (5xx)</translation>
     </message>
+    <message>
+        <source>Writes per second in the whole cluster</source>
+        <extracomment>Title of a plot, with the unit.</extracomment>
+        <translation>Escrituras por segundo en todo el clúster</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OfflineNotice</name>
@@ -3802,6 +4030,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Sign In…</source>
         <translation>Iniciar sesión…</translation>
+    </message>
+    <message>
+        <source>This is the last known state. Sign in to continue. Your unsent changes are kept.</source>
+        <translation>Este es el último estado conocido. Inicie sesión para continuar. Sus cambios sin enviar se conservan.</translation>
     </message>
 </context>
 <context>
@@ -3907,6 +4139,55 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The warning could not be acknowledged</source>
         <translation>No se pudo confirmar la advertencia</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchBar</name>
+    <message>
+        <source>Overridden for %1</source>
+        <translation>Sobrescrito para %1</translation>
+    </message>
+    <message>
+        <source>All instances</source>
+        <translation>Todas las instancias</translation>
+    </message>
+    <message>
+        <source>Show for</source>
+        <extracomment>Before a list with &quot;All instances&quot;, labels and instances. It chooses whose configuration file is shown.</extracomment>
+        <translation>Ver para</translation>
+    </message>
+    <message>
+        <source>A patch keeps only your values, not your comments, order or layout.</source>
+        <translation>Un parche solo conserva sus valores, no sus comentarios, orden ni disposición.</translation>
+    </message>
+    <message>
+        <source>This instance gets this file. To edit it, choose a label or all instances.</source>
+        <translation>Esta instancia recibe este archivo. Para editarlo, elija una etiqueta o todas las instancias.</translation>
+    </message>
+    <message>
+        <source>Values that you change here become the patch for “%1”.</source>
+        <extracomment>%1: a label of instances, or the name of a host.</extracomment>
+        <translation>Los valores que cambie aquí formarán el parche para «%1».</translation>
+    </message>
+    <message>
+        <source>Patches override the marked lines.</source>
+        <translation>Los parches sobrescriben las líneas marcadas.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchEdit</name>
+    <message>
+        <source>The file has a syntax error.</source>
+        <translation>El archivo tiene un error de sintaxis.</translation>
+    </message>
+    <message>
+        <source>A patch needs a file with keys at its top level.</source>
+        <translation>Un parche requiere un archivo con claves en su nivel superior.</translation>
+    </message>
+    <message>
+        <source>A patch cannot hold this change of “%1”. It cannot set null, and changes only the first document of a file. Make the change for all instances.</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. Do not translate &quot;null&quot;.</extracomment>
+        <translation>Un parche no puede contener este cambio de «%1». No puede asignar null y solo cambia el primer documento de un archivo. Haga el cambio para todas las instancias.</translation>
     </message>
 </context>
 <context>
@@ -4248,8 +4529,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Las instancias con fallos reciben este cambio cuando se guarda. No pueden probarlo en un despliegue.</translation>
     </message>
     <message>
-        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
-        <translation>Este cambio se basa en una versión que algunas instancias han rechazado. Si no corrige la causa, también fallará. La pestaña «Estado» permite volver a la versión que funciona.</translation>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Instances” leads back to the version that works.</source>
+        <translation>Este cambio se basa en una versión que algunas instancias han rechazado. Si no corrige la causa, también fallará. La pestaña «Instancias» permite volver a la versión que funciona.</translation>
     </message>
 </context>
 <context>
@@ -4343,7 +4624,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>The proposal of another user is waiting. It must be approved or rejected first.</source>
-        <translation>Hay una propuesta pendiente de otro usuario. Antes debe aprobarse o rechazarse.</translation>
+        <translation>Hay una propuesta pendiente de otro usuario. Antes debe aprobarse o denegarse.</translation>
     </message>
     <message>
         <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
@@ -4644,10 +4925,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Aún no hay políticas</translation>
     </message>
     <message>
-        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
-        <translation>Una política protege aplicaciones: cada cambio requiere un despliegue y, en su caso, aprobaciones.</translation>
-    </message>
-    <message>
         <source>If several policies cover an application or a service, only the most specific one applies.</source>
         <translation>Si varias políticas cubren una aplicación o un servicio, solo se aplica la más específica.</translation>
     </message>
@@ -4658,6 +4935,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Requires</source>
         <translation>Exige</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals. For services, it sets a floor and a restart budget.</source>
+        <translation>Una política protege aplicaciones: cada cambio requiere un despliegue y, en su caso, aprobaciones. Para los servicios, fija un mínimo y un límite de reinicios.</translation>
     </message>
 </context>
 <context>
@@ -4766,6 +5047,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Restart budget</source>
         <translation>Límite de reinicios</translation>
     </message>
+    <message>
+        <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
+        <translation>Cuántas instancias de un servicio pueden reiniciarse o recargar a la vez por una versión nueva: un número o un porcentaje, como 25%. Las demás esperan su turno.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyLock</name>
+    <message>
+        <source>Protected</source>
+        <extracomment>Beside the name of an application that a policy covers.</extracomment>
+        <translation>Protegida</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4867,13 +5160,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Se retira a %1 el permiso de cambiar %2 en una emergencia.</translation>
     </message>
     <message>
-        <source>Simultaneous restarts are limited to %1.</source>
+        <source>The restart budget is %1.</source>
         <extracomment>%1: a number of instances or a percentage.</extracomment>
-        <translation>Los reinicios simultáneos se limitan a %1.</translation>
+        <translation>El límite de reinicios es %1.</translation>
     </message>
     <message>
-        <source>Restart budget</source>
-        <translation>Límite de reinicios</translation>
+        <source>Budget %1</source>
+        <extracomment>What a policy requires, in very few words. The restart budget is a number of instances or a percentage.</extracomment>
+        <translation>Límite %1</translation>
+    </message>
+    <message>
+        <source>%1% floor, budget %2</source>
+        <translation>Mínimo %1 %, límite %2</translation>
     </message>
 </context>
 <context>
@@ -5579,6 +5877,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
         <translation>Corrija el campo «%1». %2</translation>
     </message>
+    <message>
+        <source>Add Wave</source>
+        <extracomment>Button: opens a list of labels. The chosen one becomes the next wave of a rollout.</extracomment>
+        <translation>Añadir oleada</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>%1: title of a field. %2: its value.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No running instance is known in these waves: %1</source>
+        <extracomment>%1: one or more labels.</extracomment>
+        <translation>No se conoce ninguna instancia en ejecución en estas oleadas: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -5630,7 +5943,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Reject the change of %1</source>
-        <translation>Rechazar el cambio de %1</translation>
+        <translation>Denegar el cambio de %1</translation>
     </message>
     <message>
         <source>Approve</source>
@@ -5638,7 +5951,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Reject</source>
-        <translation>Rechazar</translation>
+        <translation>Denegar</translation>
     </message>
     <message>
         <source>The rollout starts as soon as the change has all its approvals.</source>
@@ -5727,11 +6040,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Despliegue en el paso %1 de %2</translation>
     </message>
     <message>
-        <source>In this step: %1. Bake time: %2.</source>
-        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
-        <translation>En este paso: %1. Tiempo de observación: %2.</translation>
-    </message>
-    <message>
         <source>Being promoted</source>
         <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
         <translation>Promoviendo</translation>
@@ -5763,10 +6071,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Otro cambio de la aplicación ha puesto fin al despliegue.</translation>
     </message>
     <message>
-        <source>Reading the rollout…</source>
-        <translation>Leyendo el despliegue…</translation>
-    </message>
-    <message>
         <source>This node is too old for rollouts and schemas</source>
         <translation>Este nodo es demasiado antiguo para despliegues y esquemas</translation>
     </message>
@@ -5783,14 +6087,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Su token no permite leerlo.</translation>
     </message>
     <message>
-        <source>No rollout yet</source>
-        <translation>Aún no hay despliegues</translation>
-    </message>
-    <message>
-        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
-        <translation>Para probar un cambio primero en unas pocas instancias, edite la configuración y elija «Desplegar…» en lugar de «Guardar…».</translation>
-    </message>
-    <message>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>Iniciado por %1, %2.</translation>
@@ -5798,11 +6094,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Reason: %1</source>
         <translation>Motivo: %1</translation>
-    </message>
-    <message>
-        <source>Rollout</source>
-        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
-        <translation>Despliegue</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -5837,18 +6128,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show</source>
         <translation>Mostrar</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>Ahora</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>Antes</translation>
-    </message>
-    <message>
-        <source>With the rollout</source>
-        <translation>Con el despliegue</translation>
     </message>
     <message>
         <source>Save or discard your edits first.</source>
@@ -5904,7 +6183,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Rejected by %1</source>
-        <translation>Rechazado por %1</translation>
+        <translation>Denegado por %1</translation>
     </message>
     <message>
         <source>Stored untested, because no instance could try the change</source>
@@ -5934,7 +6213,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Reject…</source>
-        <translation>Rechazar…</translation>
+        <translation>Denegar…</translation>
     </message>
     <message>
         <source>Skipped because the site cannot be reached: %1</source>
@@ -5950,16 +6229,40 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>Sitios perdidos: %1</translation>
     </message>
-    <message>
-        <source>The application has changed since. The tab “Status” shows its latest change.</source>
-        <translation>La aplicación ha cambiado desde entonces. La pestaña «Estado» muestra su último cambio.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
         <source>Showing this rollout requires a newer release of the console.</source>
         <translation>Necesita una consola más reciente.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RunningDiff</name>
+    <message>
+        <source>Before</source>
+        <translation>Antes</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Ahora</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>Con el despliegue</translation>
+    </message>
+    <message>
+        <source>Works (%1)</source>
+        <extracomment>Titles of two versions of a configuration. %1: the name of the version, such as 3f9c2ab.</extracomment>
+        <translation>Funciona (%1)</translation>
+    </message>
+    <message>
+        <source>Running (%1)</source>
+        <translation>En ejecución (%1)</translation>
+    </message>
+    <message>
+        <source>Stored (%1)</source>
+        <translation>Guardada (%1)</translation>
     </message>
 </context>
 <context>
@@ -6223,6 +6526,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>To use this secret, write %1 in a configuration.</source>
         <translation>Para usar este secreto, escriba %1 en una configuración.</translation>
     </message>
+    <message>
+        <source>its programs may still use this version</source>
+        <translation>sus programas quizá aún usen esta versión</translation>
+    </message>
+    <message>
+        <source>its instances may fall back to this version</source>
+        <translation>sus instancias pueden volver a esta versión</translation>
+    </message>
+    <message>
+        <source>its instances still use this version</source>
+        <translation>sus instancias aún usan esta versión</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) still use this version</source>
+        <translation>
+            <numerusform>%Ln instancia aún usa esta versión</numerusform>
+            <numerusform>%Ln instancias aún usan esta versión</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stored, but another version is still needed</source>
+        <translation>guardada, pero aún se necesita otra versión</translation>
+    </message>
+    <message>
+        <source>stored; what runs is unknown</source>
+        <translation>guardada; no se sabe cuál se ejecuta</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SecretField</name>
@@ -6339,18 +6669,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>Desplegar la versión %1 del secreto %2</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::SeriesLegend</name>
-    <message>
-        <source>Show all</source>
-        <extracomment>Button next to a plot, if some of its lines are hidden</extracomment>
-        <translation>Mostrar todo</translation>
-    </message>
-    <message>
-        <source>Lines of the plots</source>
-        <translation>Líneas de los gráficos</translation>
     </message>
 </context>
 <context>
@@ -6605,6 +6923,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Put Back in Service…</source>
         <translation>Volver a poner en servicio…</translation>
     </message>
+    <message>
+        <source>Show Form</source>
+        <translation>Ver formulario</translation>
+    </message>
+    <message>
+        <source>Hide Form</source>
+        <translation>Ocultar formulario</translation>
+    </message>
+    <message>
+        <source>An instance of “nesoi run” has registered this host, and reverts your edits.</source>
+        <translation>Una instancia de «nesoi run» ha registrado este host y revierte los cambios que usted haga.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ShortcutsDialog</name>
@@ -6683,11 +7013,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2, requiere atención</translation>
     </message>
-    <message>
-        <source>%1, %2</source>
-        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
-        <translation>%1, %2</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln change(s) waiting for approval</source>
         <extracomment>%1 is the name of a page.</extracomment>
@@ -6695,6 +7020,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln cambio pendiente de aprobación</numerusform>
             <numerusform>%1, %Ln cambios pendientes de aprobación</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, %2, critical</source>
+        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
+        <translation>%1, %2, crítico</translation>
     </message>
 </context>
 <context>
@@ -6761,6 +7091,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
         <translation>El clúster no acepta su cuenta. Pida a un administrador un token que confíe en el emisor %1 con la audiencia %2.</translation>
     </message>
+    <message>
+        <source>Your token has expired. Enter another one.</source>
+        <translation>Su token ha caducado. Introduzca otro.</translation>
+    </message>
+    <message>
+        <source>&amp;Import a Context File…</source>
+        <translation>Importar un conte&amp;xto…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusList</name>
@@ -6784,6 +7122,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Acknowledge</source>
         <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
         <translation>Confirmar</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <extracomment>When a problem began. %1: a date and a time, or a text such as &quot;2 min ago&quot;.</extracomment>
+        <translation>%1 o antes</translation>
     </message>
 </context>
 <context>
@@ -6819,13 +7162,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restart their programs, or delete the hosts that are gone for good.</source>
         <translation>Reinicie sus programas o elimine los hosts que ya no existen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln delivery attempt(s) failed.</source>
-        <translation>
-            <numerusform>Ha fallado %Ln intento de entrega.</numerusform>
-            <numerusform>Han fallado %Ln intentos de entrega.</numerusform>
-        </translation>
     </message>
     <message>
         <source>See its deliveries for the cause, and check the receiver.</source>
@@ -7218,7 +7554,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>Your proposal was rejected.</source>
-        <translation>Su propuesta fue rechazada.</translation>
+        <translation>Su propuesta fue denegada.</translation>
     </message>
     <message>
         <source>Edit the change, and propose it again.</source>
@@ -7226,7 +7562,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>rejected</source>
-        <translation>rechazada</translation>
+        <translation>denegada</translation>
     </message>
     <message>
         <source>An emergency write or an urgent rollout bypassed the policy.</source>
@@ -7341,45 +7677,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
         <translation>Vuelva a revocarlos, rotarlos o destruirlos. Después, confirme esta advertencia.</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::StatusView</name>
     <message>
-        <source>Instances</source>
-        <translation>Instancias</translation>
+        <source>Undo the deletion of %1, or stop these instances.</source>
+        <translation>Deshaga la eliminación de %1 o detenga estas instancias.</translation>
     </message>
     <message>
-        <source>Status</source>
-        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
-        <translation>Estado</translation>
+        <source>Create %1, or correct --app of these instances.</source>
+        <translation>Cree %1 o corrija --app en estas instancias.</translation>
     </message>
     <message>
-        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
-        <translation>Aquí pueden faltar instancias con fallos. Actualice todos los nodos a la versión 0.4.0 o posterior.</translation>
-    </message>
-    <message>
-        <source>Reading hosts…</source>
-        <translation>Leyendo hosts…</translation>
-    </message>
-    <message>
-        <source>No instance is registered. Start one with: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>No hay instancias registradas. Inicie una con: %1</translation>
+        <source>See the logs of these instances to find out why they wait for %1.</source>
+        <translation>Consulte los registros de estas instancias para saber por qué esperan a %1.</translation>
     </message>
     <message numerus="yes">
-        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <source>%Ln delivery attempt(s) to a web-hook failed.</source>
         <translation>
-            <numerusform>Esta versión se ejecuta en %Ln instancia con fallos.</numerusform>
-            <numerusform>Esta versión se ejecuta en %Ln instancias con fallos.</numerusform>
+            <numerusform>Ha fallado %Ln intento de entrega a un web-hook.</numerusform>
+            <numerusform>Han fallado %Ln intentos de entrega a un web-hook.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Undo…</source>
-        <translation>Deshacer…</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>Restaurar…</translation>
+        <source>The health of its instances is unknown, because this node is too old.</source>
+        <translation>Se desconoce el estado de sus instancias porque este nodo es demasiado antiguo.</translation>
     </message>
 </context>
 <context>
@@ -7470,41 +7789,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
         <translation>no se sabe</translation>
     </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <extracomment>At the end of a list of values that is too long</extracomment>
-        <translation>
-            <numerusform>y %Ln más</numerusform>
-            <numerusform>y %Ln más</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
-    <name>nesoi::TimePlots</name>
+    <name>nesoi::TimelineView</name>
     <message>
-        <source>%1: almost certainly dead</source>
-        <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
-        <translation>%1: casi con certeza muerto</translation>
+        <source>Undo…</source>
+        <translation>Deshacer…</translation>
     </message>
     <message>
-        <source>Writes per second</source>
-        <extracomment>Title of a plot, with the unit: writes in the whole cluster</extracomment>
-        <translation>Escrituras por segundo</translation>
-    </message>
-    <message>
-        <source>over %1: lagging</source>
-        <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
-        <translation>más de %1: con retraso</translation>
-    </message>
-    <message>
-        <source>Seconds since the last comparison</source>
-        <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
-        <translation>Segundos desde la última comparación</translation>
-    </message>
-    <message>
-        <source>Suspicion of failure (phi)</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Sospecha de fallo (phi)</translation>
+        <source>Restore…</source>
+        <translation>Restaurar…</translation>
     </message>
 </context>
 <context>
@@ -7690,6 +7984,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Rotate</source>
         <translation>Rotar</translation>
     </message>
+    <message>
+        <source>expired</source>
+        <translation>caducado</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>
@@ -7863,7 +8161,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>rollout rejected</source>
-        <translation>despliegue rechazado</translation>
+        <translation>despliegue denegado</translation>
     </message>
     <message>
         <source>rollout not started</source>
@@ -7925,6 +8223,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Title of a column: the short name of a version of a resource, such as 3f9c2ab.</extracomment>
         <translation>Versión</translation>
     </message>
+    <message>
+        <source>secret %1</source>
+        <extracomment>Among the keys that a change has changed. %1: name of a secret.</extracomment>
+        <translation>secreto %1</translation>
+    </message>
+    <message>
+        <source>put back in service</source>
+        <extracomment>What happened to a host.</extracomment>
+        <translation>puesto de nuevo en servicio</translation>
+    </message>
+    <message>
+        <source>taken out of service</source>
+        <translation>puesto fuera de servicio</translation>
+    </message>
+    <message>
+        <source>Proposed by %1</source>
+        <extracomment>%1: name of a user.</extracomment>
+        <translation>Propuesto por %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::WelcomePage</name>
@@ -7942,7 +8259,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;Connect</source>
-        <extracomment>Button: connects to a cluster.</extracomment>
         <translation>&amp;Conectar</translation>
     </message>
     <message>
@@ -7959,10 +8275,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>¿Aún no tiene clúster?</translation>
     </message>
     <message>
-        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
-        <translation>Inicie tres nodos en esta máquina con esta orden, en la carpeta del código fuente de Nesoi. Después conéctese a la dirección de arriba.</translation>
-    </message>
-    <message>
         <source>Command that starts a cluster</source>
         <translation>Orden que inicia un clúster</translation>
     </message>
@@ -7975,6 +8287,20 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Import a context file…</source>
         <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
         <translation>Importar un conte&amp;xto…</translation>
+    </message>
+    <message>
+        <source>The console keeps trying to connect.</source>
+        <translation>La consola sigue intentando conectarse.</translation>
+    </message>
+    <message>
+        <source>&amp;Retry now</source>
+        <extracomment>Button: connects to a cluster.</extracomment>
+        <translation>&amp;Reintentar ahora</translation>
+    </message>
+    <message>
+        <source>To start a node on this computer, run this command. Then connect to 127.0.0.1:%1.</source>
+        <extracomment>%1 is a port.</extracomment>
+        <translation>Para iniciar un nodo en este equipo, ejecute esta orden. Después conéctese a 127.0.0.1:%1.</translation>
     </message>
 </context>
 <context>
@@ -8070,6 +8396,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Import a Context File…</source>
         <translation>Importar un archivo de contexto…</translation>
+    </message>
+    <message>
+        <source>Undo Last Cha&amp;nge…</source>
+        <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
+        <translation>Deshacer último camb&amp;io…</translation>
     </message>
 </context>
 </TS>

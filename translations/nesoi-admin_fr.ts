@@ -614,14 +614,6 @@
 <context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
-        <source>Key, such as pool.max</source>
-        <translation>Clé, par exemple pool.max</translation>
-    </message>
-    <message>
-        <source>Author</source>
-        <translation>Auteur</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>Période</translation>
     </message>
@@ -648,6 +640,15 @@
     <message>
         <source>End of the time range</source>
         <translation>Fin de la période</translation>
+    </message>
+    <message>
+        <source>Filter by any word, or like this: %1</source>
+        <extracomment>%1: an example of a filter.</extracomment>
+        <translation>Filtrer par n’importe quel mot, ou ainsi&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Filtrer par chemin, auteur, clé ou motif</translation>
     </message>
 </context>
 <context>
@@ -766,6 +767,15 @@
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (hors configuration)</translation>
     </message>
+    <message>
+        <source>Spelling of the patches</source>
+        <translation>Écriture des patchs</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Écriture du patch pour %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -821,25 +831,9 @@
         <translation>Modifications</translation>
     </message>
     <message>
-        <source>Path, such as /app/shop or /srv/</source>
-        <translation>Chemin, par exemple /app/shop ou /srv/</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>Chemin</translation>
-    </message>
-    <message>
-        <source>Point in time</source>
-        <translation>Moment</translation>
-    </message>
-    <message>
         <source>&amp;Compare With Now…</source>
-        <extracomment>Button beside a point in time.</extracomment>
+        <extracomment>Button: asks for an earlier point in time.</extracomment>
         <translation>&amp;Comparer à maintenant…</translation>
-    </message>
-    <message>
-        <source>Lists what was different at that time, and lets you restore it</source>
-        <translation>Liste ce qui était différent à ce moment et peut le rétablir</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -944,17 +938,25 @@
         <translation>Chaque instance modifie son hôte quand elle reçoit une nouvelle configuration</translation>
     </message>
     <message>
-        <source>Filter by path, author, key or reason</source>
-        <translation>Filtrer par chemin, auteur, clé ou motif</translation>
-    </message>
-    <message>
         <source>State at</source>
-        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <extracomment>Label before a date and a time.</extracomment>
         <translation>État au</translation>
     </message>
     <message>
         <source>The history no longer has that change</source>
         <translation>Cette modification n’est plus dans l’historique</translation>
+    </message>
+    <message>
+        <source>Compare an earlier state with now</source>
+        <translation>Comparer un état antérieur à l’état actuel</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Comparer</translation>
+    </message>
+    <message>
+        <source>Lists what was different at an earlier time, and lets you restore it</source>
+        <translation>Liste ce qui était différent à un moment antérieur et permet de le restaurer</translation>
     </message>
 </context>
 <context>
@@ -1077,7 +1079,6 @@
     <name>nesoi::CompareDialog</name>
     <message>
         <source>Differences: %1 of %2 are shown. Equal: %3.</source>
-        <extracomment>%1 to %3 are numbers of resources.</extracomment>
         <translation>Différences : %1 sur %2 affichées. Identiques : %3.</translation>
     </message>
     <message>
@@ -1215,6 +1216,77 @@
         <extracomment>%1: name of an application.</extracomment>
         <translation>Les clés choisies ont été copiées vers %1</translation>
     </message>
+    <message>
+        <source>&amp;Try Again</source>
+        <translation>Réessa&amp;yer</translation>
+    </message>
+    <message>
+        <source>Cannot reach %1</source>
+        <extracomment>%1: name of a cluster, or address of a node.</extracomment>
+        <translation>Impossible de joindre %1</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>Rien n’a été comparé</translation>
+    </message>
+    <message>
+        <source>Schemas and web-hooks are not compared.</source>
+        <translation>Les schémas et les web-hooks ne sont pas comparés.</translation>
+    </message>
+    <message>
+        <source>Tokens, policies, secrets and rollouts are not compared.</source>
+        <translation>Les jetons, les politiques, les secrets et les déploiements ne sont pas comparés.</translation>
+    </message>
+    <message>
+        <source>The two applications are equal</source>
+        <translation>Les deux applications sont identiques</translation>
+    </message>
+    <message>
+        <source>No difference matches the filters</source>
+        <translation>Aucune différence ne correspond aux filtres</translation>
+    </message>
+    <message>
+        <source>No differences, but not everything could be compared</source>
+        <translation>Aucune différence, mais tout n’a pas pu être comparé</translation>
+    </message>
+    <message>
+        <source>Only the hosts differ</source>
+        <translation>Seuls les hôtes diffèrent</translation>
+    </message>
+    <message>
+        <source>No application matches %1 or %2</source>
+        <extracomment>Both are patterns for names, such as staging-*.</extracomment>
+        <translation>Aucune application ne correspond à %1 ni à %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln pair(s) of applications</source>
+        <translation>
+            <numerusform>Identique&#xa0;: %Ln paire d’applications</numerusform>
+            <numerusform>Identiques&#xa0;: %Ln paires d’applications</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each node</source>
+        <translation>
+            <numerusform>Identique&#xa0;: %Ln ressource sur chaque nœud</numerusform>
+            <numerusform>Identiques&#xa0;: %Ln ressources sur chaque nœud</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each side</source>
+        <translation>
+            <numerusform>Identique&#xa0;: %Ln ressource de chaque côté</numerusform>
+            <numerusform>Identiques&#xa0;: %Ln ressources de chaque côté</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Filtrer par nom</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Application</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1257,6 +1329,30 @@
         <source>&amp;Application</source>
         <translation>A&amp;pplication</translation>
     </message>
+    <message>
+        <source>Each pattern must be a valid name with exactly one *.</source>
+        <translation>Chaque motif doit être un nom valide avec exactement un *.</translation>
+    </message>
+    <message>
+        <source>The two patterns must differ.</source>
+        <translation>Les deux motifs doivent être différents.</translation>
+    </message>
+    <message>
+        <source>&amp;Pairs of applications in this cluster</source>
+        <translation>Pai&amp;res d’applications de ce cluster</translation>
+    </message>
+    <message>
+        <source>Pattern for the left side</source>
+        <translation>Motif du côté gauche</translation>
+    </message>
+    <message>
+        <source>Pattern for the right side</source>
+        <translation>Motif du côté droit</translation>
+    </message>
+    <message>
+        <source>The * stands for the part of the name that both applications of a pair share.</source>
+        <translation>Le * représente la partie du nom commune aux deux applications d’une paire.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Comparisons</name>
@@ -1288,6 +1384,10 @@
     <message>
         <source>Configuration</source>
         <translation>Configuration</translation>
+    </message>
+    <message>
+        <source>The configuration has an error. To fix it, show the file for all instances.</source>
+        <translation>La configuration contient une erreur. Pour la corriger, affichez le fichier pour toutes les instances.</translation>
     </message>
 </context>
 <context>
@@ -1344,6 +1444,10 @@
         <source>Click to choose another connection.</source>
         <translation>Cliquez pour choisir une autre connexion.</translation>
     </message>
+    <message>
+        <source>Sign-in needed</source>
+        <translation>Session requise</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionControl</name>
@@ -1381,6 +1485,14 @@
         <source>%1 could not be imported</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>Impossible d’importer %1</translation>
+    </message>
+    <message>
+        <source>Cannot check whether the context file is for this cluster</source>
+        <translation>Impossible de vérifier si le fichier de contexte est destiné à ce cluster</translation>
+    </message>
+    <message>
+        <source>Your token has expired.</source>
+        <translation>Votre jeton a expiré.</translation>
     </message>
 </context>
 <context>
@@ -1788,6 +1900,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Needs no approval, but keeps the canary and the rollback.</source>
         <translation>Sans approbation, mais conserve le canari et le retour arrière.</translation>
     </message>
+    <message>
+        <source>Shows or hides the options of the rollout.</source>
+        <translation>Affiche ou masque les options du déploiement.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -2062,6 +2178,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Now</source>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>Maintenant</translation>
+    </message>
+    <message>
+        <source>Your last edit for “%1” in %2 was not kept</source>
+        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
+        <translation>Votre dernière modification pour «&#xa0;%1&#xa0;» dans %2 n’a pas été conservée</translation>
+    </message>
+    <message>
+        <source>It could not become a patch.</source>
+        <translation>Elle n’a pas pu être convertie en patch.</translation>
+    </message>
+    <message>
+        <source>Copy the text</source>
+        <translation>Copier le texte</translation>
     </message>
 </context>
 <context>
@@ -2568,6 +2697,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln web-hooks sélectionnés</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deliveries</source>
+        <extracomment>Tab: the notifications that were sent to a web-hook.</extracomment>
+        <translation>Livraisons</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HostForm</name>
@@ -2788,7 +2922,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3f9c2ab&quot;.</extracomment>
         <translation>Configuration</translation>
     </message>
     <message>
@@ -2810,29 +2944,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Labels</source>
         <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
         <translation>Étiquettes</translation>
-    </message>
-    <message>
-        <source>current, refused the change</source>
-        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
-        <translation>actuelle, modification refusée</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>refusé</translation>
-    </message>
-    <message>
-        <source>current</source>
-        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
-        <translation>actuelle</translation>
-    </message>
-    <message>
-        <source>old</source>
-        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
-        <translation>ancienne</translation>
-    </message>
-    <message>
-        <source>trying</source>
-        <translation>à l’essai</translation>
     </message>
     <message>
         <source>Its --verify command did not accept the change.</source>
@@ -2921,6 +3032,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
         <translation>Un site a été perdu&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>%1 (refused %2)</source>
+        <extracomment>About a host. %1: such as &quot;shop: 3f9c2ab&quot;; %2: the name of a later version.</extracomment>
+        <translation>%1 (a refusé %2)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2982,10 +3098,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Version</translation>
     </message>
     <message>
-        <source>Labels</source>
-        <translation>Étiquettes</translation>
-    </message>
-    <message>
         <source>Patches</source>
         <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
         <translation>Patchs</translation>
@@ -2995,34 +3107,104 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>État</translation>
     </message>
     <message>
-        <source>health check failing (%1)</source>
-        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
-        <translation>contrôle de santé en échec (%1)</translation>
+        <source>Site</source>
+        <extracomment>Title of a column: a data centre, for example.</extracomment>
+        <translation>Site</translation>
     </message>
     <message>
-        <source>not registered, may be restarting</source>
-        <extracomment>State of an instance during a rollout.</extracomment>
-        <translation>non enregistrée, peut-être en redémarrage</translation>
+        <source>Since %1</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Depuis le %1</translation>
     </message>
     <message>
-        <source>refused the current version: %1</source>
-        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
-        <translation>a refusé la version actuelle&#xa0;: %1</translation>
+        <source>Reason</source>
+        <extracomment>Title of a column: why an instance has its state or its version.</extracomment>
+        <translation>Motif</translation>
     </message>
     <message>
-        <source>(not known)</source>
-        <translation>(inconnues)</translation>
+        <source>waiting</source>
+        <extracomment>State of an instance: it has no configuration yet.</extracomment>
+        <translation>en attente</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>démarre</translation>
+    </message>
+    <message>
+        <source>serving</source>
+        <extracomment>State of an instance: it is healthy, and gets requests.</extracomment>
+        <translation>en service</translation>
+    </message>
+    <message>
+        <source>unhealthy</source>
+        <translation>défaillante</translation>
+    </message>
+    <message>
+        <source>restarting</source>
+        <translation>redémarre</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>plantée</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>arrêtée</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <extracomment>State of an instance: its heartbeats have stopped.</extracomment>
+        <translation>silencieuse</translation>
+    </message>
+    <message>
+        <source>token refused</source>
+        <translation>jeton refusé</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
+    </message>
+    <message>
+        <source>stored (%1)</source>
+        <extracomment>These are about the version of a configuration that an instance runs. %1: its name, such as 3f9c2ab.</extracomment>
+        <translation>enregistrée (%1)</translation>
+    </message>
+    <message>
+        <source>unconfirmed (%1)</source>
+        <translation>non confirmée (%1)</translation>
+    </message>
+    <message>
+        <source>trying (%1)</source>
+        <translation>à l’essai (%1)</translation>
+    </message>
+    <message>
+        <source>old (%1)</source>
+        <translation>ancienne (%1)</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>The version of an instance that has no configuration.</extracomment>
+        <translation>aucune</translation>
+    </message>
+    <message>
+        <source>Refused the stored version. %1</source>
+        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
+        <translation>A refusé la version enregistrée. %1</translation>
+    </message>
+    <message>
+        <source>Its file is current, but its program was not restarted or signalled.</source>
+        <translation>Son fichier est à jour, mais son programme n’a pas été redémarré et n’a reçu aucun signal.</translation>
+    </message>
+    <message>
+        <source>Its token may not read the application.</source>
+        <translation>Son jeton n’a pas le droit de lire l’application.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::InstancesLine</name>
-    <message>
-        <source>Saved version: %1 of %2 instances use it</source>
-        <translation>Instances utilisant la version enregistrée : %1 sur %2</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln refused</source>
-        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1, %Ln refus</numerusform>
             <numerusform>%1, %Ln refus</numerusform>
@@ -3030,43 +3212,80 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message numerus="yes">
         <source>%1, %Ln in a rollout</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1, %Ln en déploiement</numerusform>
             <numerusform>%1, %Ln en déploiement</numerusform>
         </translation>
     </message>
     <message>
-        <source>No live instance uses this application.</source>
-        <translation>Aucune instance active n’utilise cette application.</translation>
+        <source>No instance is in service</source>
+        <translation>Aucune instance n’est en service</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Santé et version en cours inconnues</translation>
     </message>
     <message numerus="yes">
-        <source>0 of %Ln instance(s) healthy</source>
+        <source>%L1 of %Ln instance(s) healthy</source>
         <translation>
-            <numerusform>0 instance saine sur %Ln</numerusform>
-            <numerusform>0 instance saine sur %Ln</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln unhealthy</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln défaillante</numerusform>
-            <numerusform>%1, %Ln défaillantes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln expired</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln expirée</numerusform>
-            <numerusform>%1, %Ln expirées</numerusform>
+            <numerusform>%L1 sur %Ln instance en bonne santé</numerusform>
+            <numerusform>%L1 sur %Ln instances en bonne santé</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 (your token may not see all unhealthy ones)</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>%1 (votre jeton ne voit peut-être pas toutes les défaillantes)</translation>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, pour autant qu’on sache</translation>
+    </message>
+    <message>
+        <source>Stored version on %L1 of %L2</source>
+        <extracomment>%1 and %2: numbers of instances.</extracomment>
+        <translation>Version enregistrée&#xa0;: %L1 sur %L2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unconfirmed</source>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln non confirmée</numerusform>
+            <numerusform>%1, %Ln non confirmées</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesTab</name>
+    <message>
+        <source>Instances</source>
+        <extracomment>Title of a tab: the running copies of an application&apos;s program.</extracomment>
+        <translation>Instances</translation>
+    </message>
+    <message>
+        <source>Restore Working Version…</source>
+        <translation>Rétablir la bonne version…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
+        <translation>Différence</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
+        <translation>Chronologie</translation>
+    </message>
+    <message>
+        <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
+        <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
+        <translation>À tour de rôle&#xa0;: %L1 à jour, %L2 à l’essai, %L3 en attente</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>Ce nœud est trop ancien pour lister les instances. Mettez-le à jour vers la version 0.5.0 ou ultérieure.</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Aucune instance n’est enregistrée. Démarrez-en une avec&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -3230,17 +3449,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Console Nesoi</translation>
     </message>
     <message>
-        <source>&amp;Retry now</source>
-        <translation>&amp;Réessayer maintenant</translation>
-    </message>
-    <message>
         <source>%1 can&apos;t be reached</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 est injoignable</translation>
-    </message>
-    <message>
-        <source>The console keeps trying to connect.</source>
-        <translation>La console continue d’essayer de se connecter.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3356,21 +3567,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::MemberModel</name>
     <message>
-        <source>leader, connected</source>
-        <extracomment>Of a member: it is the leader of the cluster, and the console is connected to it.</extracomment>
-        <translation>leader, connecté</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <extracomment>Of a member: it is the leader of the cluster.</extracomment>
-        <translation>leader</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <extracomment>Of a member: the console is connected to it.</extracomment>
-        <translation>connecté</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <extracomment>A number of milliseconds.</extracomment>
         <translation>%1 ms</translation>
@@ -3386,7 +3582,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Role</source>
-        <extracomment>Title of a column: whether a member is the leader, and whether the console is connected to it.</extracomment>
+        <extracomment>Title of a column: whether a member is the leader or a voter, and whether the console is connected to it.</extracomment>
         <translation>Rôle</translation>
     </message>
     <message>
@@ -3419,14 +3615,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Mémoire</translation>
     </message>
     <message>
-        <source>Data size</source>
-        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
-        <translation>Données</translation>
+        <source>unknown</source>
+        <extracomment>Of the memory or the number of resources of a member.</extracomment>
+        <translation>inconnu</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <extracomment>Of the memory or the data size of a member.</extracomment>
-        <translation>inconnu</translation>
+        <source>Resources</source>
+        <extracomment>Title of a column: how many resources a member stores.</extracomment>
+        <translation>Ressources</translation>
+    </message>
+    <message>
+        <source>Applications, schemas, web-hooks, hosts, and the marks of hosts that are out of service.</source>
+        <translation>Applications, schémas, web-hooks, hôtes et marques des hôtes hors service.</translation>
     </message>
 </context>
 <context>
@@ -3546,6 +3746,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
         <translation>il y a %1 s</translation>
     </message>
+    <message>
+        <source>voter</source>
+        <extracomment>Mark of a node that counts towards the majority</extracomment>
+        <translation>votant</translation>
+    </message>
+    <message>
+        <source>outgoing voter</source>
+        <extracomment>Mark of a node that counts towards the majority until the change of the voters is complete</extracomment>
+        <translation>votant sortant</translation>
+    </message>
+    <message>
+        <source>The last change of the voters is not complete. Keep the former voters running.</source>
+        <translation>Le dernier changement des nœuds votants n’est pas terminé. Laissez les anciens votants en marche.</translation>
+    </message>
+    <message>
+        <source>No voters are declared, so all nodes that have not left count towards the majority.</source>
+        <translation>Aucun nœud votant n’est déclaré&#xa0;: tous les nœuds qui ne sont pas partis comptent donc pour la majorité.</translation>
+    </message>
+    <message>
+        <source>Live voters: %L1 of %L2. A majority needs %L3.</source>
+        <extracomment>%1 to %3 are numbers of nodes.</extracomment>
+        <translation>Votants actifs&#xa0;: %L1 sur %L2. La majorité en exige %L3.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3594,14 +3817,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Carte</translation>
     </message>
     <message>
-        <source>Cluster plots</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Courbes du cluster</translation>
+        <source>Co&amp;mpare With This Node</source>
+        <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
+        <translation>Co&amp;mparer à ce nœud</translation>
     </message>
     <message>
-        <source>Node plots</source>
-        <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Courbes du nœud</translation>
+        <source>Plots</source>
+        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
+        <translation>Courbes</translation>
     </message>
 </context>
 <context>
@@ -3763,6 +3986,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>failed (5xx)</source>
         <translation>en échec (5xx)</translation>
     </message>
+    <message>
+        <source>Writes per second in the whole cluster</source>
+        <extracomment>Title of a plot, with the unit.</extracomment>
+        <translation>Écritures par seconde dans tout le cluster</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OfflineNotice</name>
@@ -3802,6 +4030,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Sign In…</source>
         <translation>Ouvrir une session…</translation>
+    </message>
+    <message>
+        <source>This is the last known state. Sign in to continue. Your unsent changes are kept.</source>
+        <translation>Ceci est le dernier état connu. Ouvrez une session pour continuer. Vos modifications non envoyées sont conservées.</translation>
     </message>
 </context>
 <context>
@@ -3907,6 +4139,55 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The warning could not be acknowledged</source>
         <translation>Impossible d’acquitter l’avertissement</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchBar</name>
+    <message>
+        <source>Overridden for %1</source>
+        <translation>Remplacé pour %1</translation>
+    </message>
+    <message>
+        <source>All instances</source>
+        <translation>Toutes les instances</translation>
+    </message>
+    <message>
+        <source>Show for</source>
+        <extracomment>Before a list with &quot;All instances&quot;, labels and instances. It chooses whose configuration file is shown.</extracomment>
+        <translation>Voir pour</translation>
+    </message>
+    <message>
+        <source>A patch keeps only your values, not your comments, order or layout.</source>
+        <translation>Un patch ne conserve que vos valeurs, pas vos commentaires, l’ordre ni la mise en forme.</translation>
+    </message>
+    <message>
+        <source>This instance gets this file. To edit it, choose a label or all instances.</source>
+        <translation>Cette instance reçoit ce fichier. Pour le modifier, choisissez une étiquette ou toutes les instances.</translation>
+    </message>
+    <message>
+        <source>Values that you change here become the patch for “%1”.</source>
+        <extracomment>%1: a label of instances, or the name of a host.</extracomment>
+        <translation>Les valeurs que vous modifiez ici forment le patch pour «&#xa0;%1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Patches override the marked lines.</source>
+        <translation>Des patchs remplacent les lignes marquées.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchEdit</name>
+    <message>
+        <source>The file has a syntax error.</source>
+        <translation>Le fichier contient une erreur de syntaxe.</translation>
+    </message>
+    <message>
+        <source>A patch needs a file with keys at its top level.</source>
+        <translation>Un patch exige un fichier avec des clés au premier niveau.</translation>
+    </message>
+    <message>
+        <source>A patch cannot hold this change of “%1”. It cannot set null, and changes only the first document of a file. Make the change for all instances.</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. Do not translate &quot;null&quot;.</extracomment>
+        <translation>Un patch ne peut pas contenir cette modification de «&#xa0;%1&#xa0;». Il ne peut pas affecter null et ne modifie que le premier document d’un fichier. Faites la modification pour toutes les instances.</translation>
     </message>
 </context>
 <context>
@@ -4248,8 +4529,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Les instances défaillantes reçoivent la modification une fois enregistrée. Elles ne peuvent pas l’essayer dans un déploiement.</translation>
     </message>
     <message>
-        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
-        <translation>Cette modification repose sur une version que des instances ont refusée. Si elle n’en corrige pas la cause, elle échouera aussi. L’onglet «&#xa0;Statut&#xa0;» permet de revenir à la version qui fonctionne.</translation>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Instances” leads back to the version that works.</source>
+        <translation>Cette modification repose sur une version que des instances ont refusée. Si elle n’en corrige pas la cause, elle échouera aussi. L’onglet «&#xa0;Instances&#xa0;» permet de revenir à la version qui fonctionne.</translation>
     </message>
 </context>
 <context>
@@ -4644,10 +4925,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Il n’y a pas encore de politique</translation>
     </message>
     <message>
-        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
-        <translation>Une politique protège des applications : chaque modification exige un déploiement, voire des approbations.</translation>
-    </message>
-    <message>
         <source>If several policies cover an application or a service, only the most specific one applies.</source>
         <translation>Si plusieurs politiques couvrent une application ou un service, seule la plus précise s’applique.</translation>
     </message>
@@ -4658,6 +4935,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Requires</source>
         <translation>Exige</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals. For services, it sets a floor and a restart budget.</source>
+        <translation>Une politique protège des applications&#xa0;: chaque modification exige un déploiement, voire des approbations. Pour les services, elle fixe un plancher et un budget de redémarrages.</translation>
     </message>
 </context>
 <context>
@@ -4766,6 +5047,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Restart budget</source>
         <translation>Budget de redémarrages</translation>
     </message>
+    <message>
+        <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
+        <translation>Combien d’instances d’un service peuvent redémarrer ou recharger en même temps pour une nouvelle version&#xa0;: un nombre, ou un pourcentage comme 25%. Les autres attendent leur tour.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyLock</name>
+    <message>
+        <source>Protected</source>
+        <extracomment>Beside the name of an application that a policy covers.</extracomment>
+        <translation>Protégée</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4867,13 +5160,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Le droit de modifier %2 en urgence est retiré à %1.</translation>
     </message>
     <message>
-        <source>Simultaneous restarts are limited to %1.</source>
+        <source>The restart budget is %1.</source>
         <extracomment>%1: a number of instances or a percentage.</extracomment>
-        <translation>Les redémarrages simultanés sont limités à %1.</translation>
+        <translation>Le budget de redémarrages est de %1.</translation>
     </message>
     <message>
-        <source>Restart budget</source>
-        <translation>Budget de redémarrages</translation>
+        <source>Budget %1</source>
+        <extracomment>What a policy requires, in very few words. The restart budget is a number of instances or a percentage.</extracomment>
+        <translation>Budget %1</translation>
+    </message>
+    <message>
+        <source>%1% floor, budget %2</source>
+        <translation>Plancher %1 %, budget %2</translation>
     </message>
 </context>
 <context>
@@ -5579,6 +5877,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
         <translation>Corrigez le champ «&#xa0;%1&#xa0;». %2</translation>
     </message>
+    <message>
+        <source>Add Wave</source>
+        <extracomment>Button: opens a list of labels. The chosen one becomes the next wave of a rollout.</extracomment>
+        <translation>Ajouter une vague</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>%1: title of a field. %2: its value.</extracomment>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>No running instance is known in these waves: %1</source>
+        <extracomment>%1: one or more labels.</extracomment>
+        <translation>Aucune instance en marche n’est connue dans ces vagues&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -5727,11 +6040,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Déploiement à l’étape %1 sur %2</translation>
     </message>
     <message>
-        <source>In this step: %1. Bake time: %2.</source>
-        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
-        <translation>Dans cette étape&#xa0;: %1. Durée d’observation&#xa0;: %2.</translation>
-    </message>
-    <message>
         <source>Being promoted</source>
         <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
         <translation>Promotion en cours</translation>
@@ -5763,10 +6071,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Une autre modification de l’application a mis fin au déploiement.</translation>
     </message>
     <message>
-        <source>Reading the rollout…</source>
-        <translation>Lecture du déploiement…</translation>
-    </message>
-    <message>
         <source>This node is too old for rollouts and schemas</source>
         <translation>Ce nœud est trop ancien pour les déploiements et les schémas</translation>
     </message>
@@ -5783,14 +6087,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Votre jeton ne permet pas de le lire.</translation>
     </message>
     <message>
-        <source>No rollout yet</source>
-        <translation>Pas encore de déploiement</translation>
-    </message>
-    <message>
-        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
-        <translation>Pour essayer d’abord une modification sur quelques instances, modifiez la configuration et choisissez «&#xa0;Déployer…&#xa0;» au lieu d’«&#xa0;Enregistrer…&#xa0;».</translation>
-    </message>
-    <message>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>Lancé par %1, %2.</translation>
@@ -5798,11 +6094,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Reason: %1</source>
         <translation>Motif&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>Rollout</source>
-        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
-        <translation>Déploiement</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -5837,18 +6128,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show</source>
         <translation>Afficher</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>Maintenant</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>Avant</translation>
-    </message>
-    <message>
-        <source>With the rollout</source>
-        <translation>Avec le déploiement</translation>
     </message>
     <message>
         <source>Save or discard your edits first.</source>
@@ -5950,16 +6229,40 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>Sites perdus&#xa0;: %1</translation>
     </message>
-    <message>
-        <source>The application has changed since. The tab “Status” shows its latest change.</source>
-        <translation>L’application a changé depuis. L’onglet «&#xa0;Statut&#xa0;» montre sa dernière modification.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
         <source>Showing this rollout requires a newer release of the console.</source>
         <translation>Il nécessite une console plus récente.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RunningDiff</name>
+    <message>
+        <source>Before</source>
+        <translation>Avant</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Maintenant</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>Avec le déploiement</translation>
+    </message>
+    <message>
+        <source>Works (%1)</source>
+        <extracomment>Titles of two versions of a configuration. %1: the name of the version, such as 3f9c2ab.</extracomment>
+        <translation>Fonctionne (%1)</translation>
+    </message>
+    <message>
+        <source>Running (%1)</source>
+        <translation>En cours (%1)</translation>
+    </message>
+    <message>
+        <source>Stored (%1)</source>
+        <translation>Enregistrée (%1)</translation>
     </message>
 </context>
 <context>
@@ -6223,6 +6526,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>To use this secret, write %1 in a configuration.</source>
         <translation>Pour utiliser ce secret, écrivez %1 dans une configuration.</translation>
     </message>
+    <message>
+        <source>its programs may still use this version</source>
+        <translation>ses programmes utilisent peut-être encore cette version</translation>
+    </message>
+    <message>
+        <source>its instances may fall back to this version</source>
+        <translation>ses instances peuvent revenir à cette version</translation>
+    </message>
+    <message>
+        <source>its instances still use this version</source>
+        <translation>ses instances utilisent encore cette version</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) still use this version</source>
+        <translation>
+            <numerusform>%Ln instance utilise encore cette version</numerusform>
+            <numerusform>%Ln instances utilisent encore cette version</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stored, but another version is still needed</source>
+        <translation>enregistrée, mais une autre version est encore nécessaire</translation>
+    </message>
+    <message>
+        <source>stored; what runs is unknown</source>
+        <translation>enregistrée&#xa0;; la version en cours est inconnue</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SecretField</name>
@@ -6339,18 +6669,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>Déployer la version %1 du secret %2</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::SeriesLegend</name>
-    <message>
-        <source>Show all</source>
-        <extracomment>Button next to a plot, if some of its lines are hidden</extracomment>
-        <translation>Tout afficher</translation>
-    </message>
-    <message>
-        <source>Lines of the plots</source>
-        <translation>Courbes des graphiques</translation>
     </message>
 </context>
 <context>
@@ -6605,6 +6923,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Put Back in Service…</source>
         <translation>Remettre en service…</translation>
     </message>
+    <message>
+        <source>Show Form</source>
+        <translation>Voir le formulaire</translation>
+    </message>
+    <message>
+        <source>Hide Form</source>
+        <translation>Masquer le formulaire</translation>
+    </message>
+    <message>
+        <source>An instance of “nesoi run” has registered this host, and reverts your edits.</source>
+        <translation>Une instance de «&#xa0;nesoi run&#xa0;» a enregistré cet hôte et annule vos modifications.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ShortcutsDialog</name>
@@ -6683,11 +7013,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2, demande votre attention</translation>
     </message>
-    <message>
-        <source>%1, %2</source>
-        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
-        <translation>%1, %2</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln change(s) waiting for approval</source>
         <extracomment>%1 is the name of a page.</extracomment>
@@ -6695,6 +7020,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln modification à approuver</numerusform>
             <numerusform>%1, %Ln modifications à approuver</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, %2, critical</source>
+        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
+        <translation>%1, %2, critique</translation>
     </message>
 </context>
 <context>
@@ -6761,6 +7091,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
         <translation>Le cluster n’accepte pas votre compte. Demandez à un administrateur un jeton qui fait confiance à l’émetteur %1 avec l’audience %2.</translation>
     </message>
+    <message>
+        <source>Your token has expired. Enter another one.</source>
+        <translation>Votre jeton a expiré. Saisissez-en un autre.</translation>
+    </message>
+    <message>
+        <source>&amp;Import a Context File…</source>
+        <translation>Importer un conte&amp;xte…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusList</name>
@@ -6784,6 +7122,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Acknowledge</source>
         <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
         <translation>Acquitter</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <extracomment>When a problem began. %1: a date and a time, or a text such as &quot;2 min ago&quot;.</extracomment>
+        <translation>%1 ou avant</translation>
     </message>
 </context>
 <context>
@@ -6819,13 +7162,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restart their programs, or delete the hosts that are gone for good.</source>
         <translation>Redémarrez leurs programmes ou supprimez les hôtes qui n’existent plus.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln delivery attempt(s) failed.</source>
-        <translation>
-            <numerusform>%Ln tentative de livraison a échoué.</numerusform>
-            <numerusform>%Ln tentatives de livraison ont échoué.</numerusform>
-        </translation>
     </message>
     <message>
         <source>See its deliveries for the cause, and check the receiver.</source>
@@ -7341,45 +7677,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
         <translation>Révoquez-les, renouvelez-les ou détruisez-les à nouveau, puis acquittez cet avertissement.</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::StatusView</name>
     <message>
-        <source>Instances</source>
-        <translation>Instances</translation>
+        <source>Undo the deletion of %1, or stop these instances.</source>
+        <translation>Annulez la suppression de %1, ou arrêtez ces instances.</translation>
     </message>
     <message>
-        <source>Status</source>
-        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
-        <translation>Statut</translation>
+        <source>Create %1, or correct --app of these instances.</source>
+        <translation>Créez %1, ou corrigez l’option --app de ces instances.</translation>
     </message>
     <message>
-        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
-        <translation>Des instances défaillantes peuvent manquer ici. Mettez tous les nœuds à jour vers la version 0.4.0 ou ultérieure.</translation>
-    </message>
-    <message>
-        <source>Reading hosts…</source>
-        <translation>Lecture des hôtes…</translation>
-    </message>
-    <message>
-        <source>No instance is registered. Start one with: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>Aucune instance n’est enregistrée. Démarrez-en une avec&#xa0;: %1</translation>
+        <source>See the logs of these instances to find out why they wait for %1.</source>
+        <translation>Consultez les journaux de ces instances pour savoir pourquoi elles attendent %1.</translation>
     </message>
     <message numerus="yes">
-        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <source>%Ln delivery attempt(s) to a web-hook failed.</source>
         <translation>
-            <numerusform>Cette version tourne sur %Ln instance défaillante.</numerusform>
-            <numerusform>Cette version tourne sur %Ln instances défaillantes.</numerusform>
+            <numerusform>%Ln tentative de livraison à un web-hook a échoué.</numerusform>
+            <numerusform>%Ln tentatives de livraison à un web-hook ont échoué.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Undo…</source>
-        <translation>Annuler…</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>Restaurer…</translation>
+        <source>The health of its instances is unknown, because this node is too old.</source>
+        <translation>La santé de ses instances est inconnue, car ce nœud est trop ancien.</translation>
     </message>
 </context>
 <context>
@@ -7470,41 +7789,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
         <translation>inconnu</translation>
     </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <extracomment>At the end of a list of values that is too long</extracomment>
-        <translation>
-            <numerusform>et %Ln autre</numerusform>
-            <numerusform>et %Ln autres</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
-    <name>nesoi::TimePlots</name>
+    <name>nesoi::TimelineView</name>
     <message>
-        <source>%1: almost certainly dead</source>
-        <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
-        <translation>%1&#xa0;: presque sûrement mort</translation>
+        <source>Undo…</source>
+        <translation>Annuler…</translation>
     </message>
     <message>
-        <source>Writes per second</source>
-        <extracomment>Title of a plot, with the unit: writes in the whole cluster</extracomment>
-        <translation>Écritures par seconde</translation>
-    </message>
-    <message>
-        <source>over %1: lagging</source>
-        <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
-        <translation>plus de %1&#xa0;: en retard</translation>
-    </message>
-    <message>
-        <source>Seconds since the last comparison</source>
-        <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
-        <translation>Secondes depuis la dernière comparaison</translation>
-    </message>
-    <message>
-        <source>Suspicion of failure (phi)</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Suspicion de panne (phi)</translation>
+        <source>Restore…</source>
+        <translation>Restaurer…</translation>
     </message>
 </context>
 <context>
@@ -7689,6 +7983,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Rotate</source>
         <translation>Renouveler</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>expiré</translation>
     </message>
 </context>
 <context>
@@ -7925,6 +8223,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Title of a column: the short name of a version of a resource, such as 3f9c2ab.</extracomment>
         <translation>Version</translation>
     </message>
+    <message>
+        <source>secret %1</source>
+        <extracomment>Among the keys that a change has changed. %1: name of a secret.</extracomment>
+        <translation>secret %1</translation>
+    </message>
+    <message>
+        <source>put back in service</source>
+        <extracomment>What happened to a host.</extracomment>
+        <translation>remis en service</translation>
+    </message>
+    <message>
+        <source>taken out of service</source>
+        <translation>mis hors service</translation>
+    </message>
+    <message>
+        <source>Proposed by %1</source>
+        <extracomment>%1: name of a user.</extracomment>
+        <translation>Proposé par %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::WelcomePage</name>
@@ -7942,7 +8259,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;Connect</source>
-        <extracomment>Button: connects to a cluster.</extracomment>
         <translation>&amp;Connecter</translation>
     </message>
     <message>
@@ -7959,10 +8275,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Pas encore de cluster&#xa0;?</translation>
     </message>
     <message>
-        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
-        <translation>Démarrez trois nœuds sur cette machine avec cette commande, dans le dossier des sources de Nesoi. Connectez-vous ensuite à l’adresse ci-dessus.</translation>
-    </message>
-    <message>
         <source>Command that starts a cluster</source>
         <translation>Commande qui démarre un cluster</translation>
     </message>
@@ -7975,6 +8287,20 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Import a context file…</source>
         <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
         <translation>Importer un conte&amp;xte…</translation>
+    </message>
+    <message>
+        <source>The console keeps trying to connect.</source>
+        <translation>La console continue d’essayer de se connecter.</translation>
+    </message>
+    <message>
+        <source>&amp;Retry now</source>
+        <extracomment>Button: connects to a cluster.</extracomment>
+        <translation>&amp;Réessayer maintenant</translation>
+    </message>
+    <message>
+        <source>To start a node on this computer, run this command. Then connect to 127.0.0.1:%1.</source>
+        <extracomment>%1 is a port.</extracomment>
+        <translation>Pour démarrer un nœud sur cet ordinateur, exécutez cette commande. Connectez-vous ensuite à 127.0.0.1:%1.</translation>
     </message>
 </context>
 <context>
@@ -8070,6 +8396,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Import a Context File…</source>
         <translation>Importer un fichier de contexte…</translation>
+    </message>
+    <message>
+        <source>Undo Last Cha&amp;nge…</source>
+        <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
+        <translation>Annuler &amp;la dernière modification…</translation>
     </message>
 </context>
 </TS>

@@ -606,14 +606,6 @@
 <context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
-        <source>Key, such as pool.max</source>
-        <translation>キー（例: pool.max）</translation>
-    </message>
-    <message>
-        <source>Author</source>
-        <translation>変更者</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>期間</translation>
     </message>
@@ -640,6 +632,15 @@
     <message>
         <source>End of the time range</source>
         <translation>期間の終了</translation>
+    </message>
+    <message>
+        <source>Filter by any word, or like this: %1</source>
+        <extracomment>%1: an example of a filter.</extracomment>
+        <translation>任意の語、または次の形式で絞り込み: %1</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>パス、変更者、キー、理由で絞り込み</translation>
     </message>
 </context>
 <context>
@@ -758,6 +759,15 @@
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (設定の外)</translation>
     </message>
+    <message>
+        <source>Spelling of the patches</source>
+        <translation>パッチの表記</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>%1 のパッチの表記</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -813,25 +823,9 @@
         <translation>変更</translation>
     </message>
     <message>
-        <source>Path, such as /app/shop or /srv/</source>
-        <translation>パス (例: /app/shop、/srv/)</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>パス</translation>
-    </message>
-    <message>
-        <source>Point in time</source>
-        <translation>時点</translation>
-    </message>
-    <message>
         <source>&amp;Compare With Now…</source>
-        <extracomment>Button beside a point in time.</extracomment>
+        <extracomment>Button: asks for an earlier point in time.</extracomment>
         <translation>現在と比較(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>Lists what was different at that time, and lets you restore it</source>
-        <translation>その時点での違いを一覧表示し、元に戻せます</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -935,17 +929,25 @@
         <translation>各インスタンスは、新しい設定を受け取ると自身のホストを変更します</translation>
     </message>
     <message>
-        <source>Filter by path, author, key or reason</source>
-        <translation>パス、変更者、キー、理由で絞り込み</translation>
-    </message>
-    <message>
         <source>State at</source>
-        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <extracomment>Label before a date and a time.</extracomment>
         <translation>比較する時点</translation>
     </message>
     <message>
         <source>The history no longer has that change</source>
         <translation>その変更は履歴に残っていません</translation>
+    </message>
+    <message>
+        <source>Compare an earlier state with now</source>
+        <translation>過去の状態を現在と比較</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比較</translation>
+    </message>
+    <message>
+        <source>Lists what was different at an earlier time, and lets you restore it</source>
+        <translation>過去の時点での違いを一覧表示し、復元できます</translation>
     </message>
 </context>
 <context>
@@ -1067,7 +1069,6 @@
     <name>nesoi::CompareDialog</name>
     <message>
         <source>Differences: %1 of %2 are shown. Equal: %3.</source>
-        <extracomment>%1 to %3 are numbers of resources.</extracomment>
         <translation>差分: %1 / %2 を表示。同じもの: %3。</translation>
     </message>
     <message>
@@ -1203,6 +1204,74 @@
         <extracomment>%1: name of an application.</extracomment>
         <translation>選択したキーを %1 にコピーしました</translation>
     </message>
+    <message>
+        <source>&amp;Try Again</source>
+        <translation>再試行(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Cannot reach %1</source>
+        <extracomment>%1: name of a cluster, or address of a node.</extracomment>
+        <translation>%1 に接続できません</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>何も比較されませんでした</translation>
+    </message>
+    <message>
+        <source>Schemas and web-hooks are not compared.</source>
+        <translation>スキーマと Web フックは比較されません。</translation>
+    </message>
+    <message>
+        <source>Tokens, policies, secrets and rollouts are not compared.</source>
+        <translation>トークン、ポリシー、シークレット、ロールアウトは比較されません。</translation>
+    </message>
+    <message>
+        <source>The two applications are equal</source>
+        <translation>2 つのアプリケーションは同じです</translation>
+    </message>
+    <message>
+        <source>No difference matches the filters</source>
+        <translation>絞り込み条件に一致する差分はありません</translation>
+    </message>
+    <message>
+        <source>No differences, but not everything could be compared</source>
+        <translation>差分はありませんが、一部は比較できませんでした</translation>
+    </message>
+    <message>
+        <source>Only the hosts differ</source>
+        <translation>ホストだけが異なります</translation>
+    </message>
+    <message>
+        <source>No application matches %1 or %2</source>
+        <extracomment>Both are patterns for names, such as staging-*.</extracomment>
+        <translation>%1 または %2 に一致するアプリケーションはありません</translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln pair(s) of applications</source>
+        <translation>
+            <numerusform>同じもの: アプリケーション %Ln 組</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each node</source>
+        <translation>
+            <numerusform>同じもの: 各ノードのリソース %Ln 件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each side</source>
+        <translation>
+            <numerusform>同じもの: 両側それぞれのリソース %Ln 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>名前で絞り込み</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>アプリケーション</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1245,6 +1314,30 @@
         <source>&amp;Application</source>
         <translation>アプリケーション(&amp;A)</translation>
     </message>
+    <message>
+        <source>Each pattern must be a valid name with exactly one *.</source>
+        <translation>各パターンは、* を 1 つだけ含む有効な名前にしてください。</translation>
+    </message>
+    <message>
+        <source>The two patterns must differ.</source>
+        <translation>2 つのパターンは異なる必要があります。</translation>
+    </message>
+    <message>
+        <source>&amp;Pairs of applications in this cluster</source>
+        <translation>このクラスター内のアプリケーションの組(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Pattern for the left side</source>
+        <translation>左側のパターン</translation>
+    </message>
+    <message>
+        <source>Pattern for the right side</source>
+        <translation>右側のパターン</translation>
+    </message>
+    <message>
+        <source>The * stands for the part of the name that both applications of a pair share.</source>
+        <translation>* は、組になる 2 つのアプリケーションの名前の共通部分を表します。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Comparisons</name>
@@ -1276,6 +1369,10 @@
     <message>
         <source>Configuration</source>
         <translation>設定</translation>
+    </message>
+    <message>
+        <source>The configuration has an error. To fix it, show the file for all instances.</source>
+        <translation>設定にエラーがあります。修正するには、すべてのインスタンス向けのファイルを表示してください。</translation>
     </message>
 </context>
 <context>
@@ -1332,6 +1429,10 @@
         <source>Click to choose another connection.</source>
         <translation>クリックすると別の接続を選べます。</translation>
     </message>
+    <message>
+        <source>Sign-in needed</source>
+        <translation>サインインが必要</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionControl</name>
@@ -1369,6 +1470,14 @@
         <source>%1 could not be imported</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>%1 をインポートできませんでした</translation>
+    </message>
+    <message>
+        <source>Cannot check whether the context file is for this cluster</source>
+        <translation>コンテキストファイルがこのクラスター用かどうか確認できません</translation>
+    </message>
+    <message>
+        <source>Your token has expired.</source>
+        <translation>トークンの期限が切れました。</translation>
     </message>
 </context>
 <context>
@@ -1773,6 +1882,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Needs no approval, but keeps the canary and the rollback.</source>
         <translation>承認は不要ですが、カナリアとロールバックは維持されます。</translation>
     </message>
+    <message>
+        <source>Shows or hides the options of the rollout.</source>
+        <translation>ロールアウトのオプションの表示と非表示を切り替えます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -2044,6 +2157,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Now</source>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>現在</translation>
+    </message>
+    <message>
+        <source>Your last edit for “%1” in %2 was not kept</source>
+        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
+        <translation>%2 の「%1」に対する最後の編集は保持されませんでした</translation>
+    </message>
+    <message>
+        <source>It could not become a patch.</source>
+        <translation>パッチに変換できませんでした。</translation>
+    </message>
+    <message>
+        <source>Copy the text</source>
+        <translation>テキストをコピー</translation>
     </message>
 </context>
 <context>
@@ -2545,6 +2671,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>Web フック %Ln 件を選択中</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deliveries</source>
+        <extracomment>Tab: the notifications that were sent to a web-hook.</extracomment>
+        <translation>配信</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HostForm</name>
@@ -2763,7 +2894,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3f9c2ab&quot;.</extracomment>
         <translation>設定</translation>
     </message>
     <message>
@@ -2785,29 +2916,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Labels</source>
         <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
         <translation>ラベル</translation>
-    </message>
-    <message>
-        <source>current, refused the change</source>
-        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
-        <translation>最新、変更を拒否</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>拒否</translation>
-    </message>
-    <message>
-        <source>current</source>
-        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
-        <translation>最新</translation>
-    </message>
-    <message>
-        <source>old</source>
-        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
-        <translation>旧版</translation>
-    </message>
-    <message>
-        <source>trying</source>
-        <translation>試用中</translation>
     </message>
     <message>
         <source>Its --verify command did not accept the change.</source>
@@ -2896,6 +3004,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
         <translation>サイトに到達できなくなりました: %1</translation>
     </message>
+    <message>
+        <source>%1 (refused %2)</source>
+        <extracomment>About a host. %1: such as &quot;shop: 3f9c2ab&quot;; %2: the name of a later version.</extracomment>
+        <translation>%1 (%2 を拒否)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2957,10 +3070,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>バージョン</translation>
     </message>
     <message>
-        <source>Labels</source>
-        <translation>ラベル</translation>
-    </message>
-    <message>
         <source>Patches</source>
         <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
         <translation>パッチ</translation>
@@ -2970,73 +3079,181 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>状態</translation>
     </message>
     <message>
-        <source>health check failing (%1)</source>
-        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
-        <translation>ヘルスチェック失敗 (%1)</translation>
+        <source>Site</source>
+        <extracomment>Title of a column: a data centre, for example.</extracomment>
+        <translation>サイト</translation>
     </message>
     <message>
-        <source>not registered, may be restarting</source>
-        <extracomment>State of an instance during a rollout.</extracomment>
-        <translation>未登録 (再起動中の可能性あり)</translation>
+        <source>Since %1</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>%1 から</translation>
     </message>
     <message>
-        <source>refused the current version: %1</source>
-        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
-        <translation>現在のバージョンを拒否: %1</translation>
+        <source>Reason</source>
+        <extracomment>Title of a column: why an instance has its state or its version.</extracomment>
+        <translation>理由</translation>
     </message>
     <message>
-        <source>(not known)</source>
-        <translation>（不明）</translation>
+        <source>waiting</source>
+        <extracomment>State of an instance: it has no configuration yet.</extracomment>
+        <translation>待機中</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>起動中</translation>
+    </message>
+    <message>
+        <source>serving</source>
+        <extracomment>State of an instance: it is healthy, and gets requests.</extracomment>
+        <translation>稼働中</translation>
+    </message>
+    <message>
+        <source>unhealthy</source>
+        <translation>異常</translation>
+    </message>
+    <message>
+        <source>restarting</source>
+        <translation>再起動中</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>クラッシュ</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <extracomment>State of an instance: its heartbeats have stopped.</extracomment>
+        <translation>応答なし</translation>
+    </message>
+    <message>
+        <source>token refused</source>
+        <translation>トークン拒否</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>不明</translation>
+    </message>
+    <message>
+        <source>stored (%1)</source>
+        <extracomment>These are about the version of a configuration that an instance runs. %1: its name, such as 3f9c2ab.</extracomment>
+        <translation>保存済み (%1)</translation>
+    </message>
+    <message>
+        <source>unconfirmed (%1)</source>
+        <translation>未確認 (%1)</translation>
+    </message>
+    <message>
+        <source>trying (%1)</source>
+        <translation>試用中 (%1)</translation>
+    </message>
+    <message>
+        <source>old (%1)</source>
+        <translation>旧版 (%1)</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>The version of an instance that has no configuration.</extracomment>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>Refused the stored version. %1</source>
+        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
+        <translation>保存済みのバージョンを拒否しました。%1</translation>
+    </message>
+    <message>
+        <source>Its file is current, but its program was not restarted or signalled.</source>
+        <translation>ファイルは最新ですが、プログラムは再起動されておらず、シグナルも受け取っていません。</translation>
+    </message>
+    <message>
+        <source>Its token may not read the application.</source>
+        <translation>そのトークンにはアプリケーションを読み取る権限がありません。</translation>
     </message>
 </context>
 <context>
     <name>nesoi::InstancesLine</name>
-    <message>
-        <source>Saved version: %1 of %2 instances use it</source>
-        <translation>保存済みのバージョン: インスタンス %2 件中 %1 件が使用中</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln refused</source>
-        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1、%Ln 件が拒否</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%1, %Ln in a rollout</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1、%Ln 件がロールアウト中</numerusform>
         </translation>
     </message>
     <message>
-        <source>No live instance uses this application.</source>
-        <translation>このアプリケーションを使用している稼働中のインスタンスはありません。</translation>
+        <source>No instance is in service</source>
+        <translation>運用中のインスタンスはありません</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>正常性と実行中のバージョンは不明</translation>
     </message>
     <message numerus="yes">
-        <source>0 of %Ln instance(s) healthy</source>
+        <source>%L1 of %Ln instance(s) healthy</source>
         <translation>
-            <numerusform>正常なインスタンスは %Ln 個中 0 個</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln unhealthy</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1、異常 %Ln 個</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln expired</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1、期限切れ %Ln 個</numerusform>
+            <numerusform>インスタンス %Ln 個中 %L1 個が正常</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 (your token may not see all unhealthy ones)</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>%1 (このトークンでは異常なものをすべて確認できない場合があります)</translation>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1 (わかっている範囲)</translation>
+    </message>
+    <message>
+        <source>Stored version on %L1 of %L2</source>
+        <extracomment>%1 and %2: numbers of instances.</extracomment>
+        <translation>保存済みのバージョンは %L2 件中 %L1 件</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unconfirmed</source>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
+        <translation>
+            <numerusform>%1、%Ln 件が未確認</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesTab</name>
+    <message>
+        <source>Instances</source>
+        <extracomment>Title of a tab: the running copies of an application&apos;s program.</extracomment>
+        <translation>インスタンス</translation>
+    </message>
+    <message>
+        <source>Restore Working Version…</source>
+        <translation>正常なバージョンを復元…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
+        <translation>差分</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
+        <translation>タイムライン</translation>
+    </message>
+    <message>
+        <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
+        <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
+        <translation>順番に適用中: 完了 %L1、試用中 %L2、待機中 %L3</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>このノードは古いため、インスタンスを一覧表示できません。リリース 0.5.0 以降にアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>登録されたインスタンスはありません。次のコマンドで起動してください: %1</translation>
     </message>
 </context>
 <context>
@@ -3199,17 +3416,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nesoi コンソール</translation>
     </message>
     <message>
-        <source>&amp;Retry now</source>
-        <translation>今すぐ再試行(&amp;R)</translation>
-    </message>
-    <message>
         <source>%1 can&apos;t be reached</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 に接続できません</translation>
-    </message>
-    <message>
-        <source>The console keeps trying to connect.</source>
-        <translation>自動で再試行します。</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3324,21 +3533,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::MemberModel</name>
     <message>
-        <source>leader, connected</source>
-        <extracomment>Of a member: it is the leader of the cluster, and the console is connected to it.</extracomment>
-        <translation>リーダー、接続先</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <extracomment>Of a member: it is the leader of the cluster.</extracomment>
-        <translation>リーダー</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <extracomment>Of a member: the console is connected to it.</extracomment>
-        <translation>接続先</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <extracomment>A number of milliseconds.</extracomment>
         <translation>%1 ミリ秒</translation>
@@ -3354,7 +3548,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Role</source>
-        <extracomment>Title of a column: whether a member is the leader, and whether the console is connected to it.</extracomment>
+        <extracomment>Title of a column: whether a member is the leader or a voter, and whether the console is connected to it.</extracomment>
         <translation>役割</translation>
     </message>
     <message>
@@ -3387,14 +3581,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>メモリ</translation>
     </message>
     <message>
-        <source>Data size</source>
-        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
-        <translation>データサイズ</translation>
+        <source>unknown</source>
+        <extracomment>Of the memory or the number of resources of a member.</extracomment>
+        <translation>不明</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <extracomment>Of the memory or the data size of a member.</extracomment>
-        <translation>不明</translation>
+        <source>Resources</source>
+        <extracomment>Title of a column: how many resources a member stores.</extracomment>
+        <translation>リソース</translation>
+    </message>
+    <message>
+        <source>Applications, schemas, web-hooks, hosts, and the marks of hosts that are out of service.</source>
+        <translation>アプリケーション、スキーマ、Web フック、ホスト、および運用停止中のホストのマーク。</translation>
     </message>
 </context>
 <context>
@@ -3506,6 +3704,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
         <translation>%1 秒前</translation>
     </message>
+    <message>
+        <source>voter</source>
+        <extracomment>Mark of a node that counts towards the majority</extracomment>
+        <translation>投票ノード</translation>
+    </message>
+    <message>
+        <source>outgoing voter</source>
+        <extracomment>Mark of a node that counts towards the majority until the change of the voters is complete</extracomment>
+        <translation>退任予定の投票ノード</translation>
+    </message>
+    <message>
+        <source>The last change of the voters is not complete. Keep the former voters running.</source>
+        <translation>投票ノードの最後の変更は完了していません。以前の投票ノードは稼働させたままにしてください。</translation>
+    </message>
+    <message>
+        <source>No voters are declared, so all nodes that have not left count towards the majority.</source>
+        <translation>投票ノードが宣言されていないため、離脱していないすべてのノードが過半数の計算に含まれます。</translation>
+    </message>
+    <message>
+        <source>Live voters: %L1 of %L2. A majority needs %L3.</source>
+        <extracomment>%1 to %3 are numbers of nodes.</extracomment>
+        <translation>稼働中の投票ノード: %L2 個中 %L1 個。過半数には %L3 個が必要です。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3554,14 +3775,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>マップ</translation>
     </message>
     <message>
-        <source>Cluster plots</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>クラスターのグラフ</translation>
+        <source>Co&amp;mpare With This Node</source>
+        <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
+        <translation>このノードと比較(&amp;M)</translation>
     </message>
     <message>
-        <source>Node plots</source>
-        <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>ノードのグラフ</translation>
+        <source>Plots</source>
+        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
+        <translation>グラフ</translation>
     </message>
 </context>
 <context>
@@ -3721,6 +3942,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>failed (5xx)</source>
         <translation>失敗 (5xx)</translation>
     </message>
+    <message>
+        <source>Writes per second in the whole cluster</source>
+        <extracomment>Title of a plot, with the unit.</extracomment>
+        <translation>クラスター全体の毎秒の書き込み</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OfflineNotice</name>
@@ -3756,6 +3982,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Sign In…</source>
         <translation>サインイン…</translation>
+    </message>
+    <message>
+        <source>This is the last known state. Sign in to continue. Your unsent changes are kept.</source>
+        <translation>これは最後にわかった状態です。続けるにはサインインしてください。未送信の変更は保持されます。</translation>
     </message>
 </context>
 <context>
@@ -3858,6 +4088,55 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The warning could not be acknowledged</source>
         <translation>警告を確認済みにできませんでした</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchBar</name>
+    <message>
+        <source>Overridden for %1</source>
+        <translation>%1 では上書きされます</translation>
+    </message>
+    <message>
+        <source>All instances</source>
+        <translation>全インスタンス</translation>
+    </message>
+    <message>
+        <source>Show for</source>
+        <extracomment>Before a list with &quot;All instances&quot;, labels and instances. It chooses whose configuration file is shown.</extracomment>
+        <translation>表示対象</translation>
+    </message>
+    <message>
+        <source>A patch keeps only your values, not your comments, order or layout.</source>
+        <translation>パッチに保持されるのは値だけです。コメント、順序、レイアウトは保持されません。</translation>
+    </message>
+    <message>
+        <source>This instance gets this file. To edit it, choose a label or all instances.</source>
+        <translation>このインスタンスはこのファイルを受け取ります。編集するには、ラベルか全インスタンスを選んでください。</translation>
+    </message>
+    <message>
+        <source>Values that you change here become the patch for “%1”.</source>
+        <extracomment>%1: a label of instances, or the name of a host.</extracomment>
+        <translation>ここで変更した値は「%1」のパッチになります。</translation>
+    </message>
+    <message>
+        <source>Patches override the marked lines.</source>
+        <translation>マークされた行はパッチで上書きされます。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchEdit</name>
+    <message>
+        <source>The file has a syntax error.</source>
+        <translation>ファイルに構文エラーがあります。</translation>
+    </message>
+    <message>
+        <source>A patch needs a file with keys at its top level.</source>
+        <translation>パッチには、最上位にキーがあるファイルが必要です。</translation>
+    </message>
+    <message>
+        <source>A patch cannot hold this change of “%1”. It cannot set null, and changes only the first document of a file. Make the change for all instances.</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. Do not translate &quot;null&quot;.</extracomment>
+        <translation>「%1」のこの変更はパッチにできません。パッチは null を設定できず、ファイルの最初のドキュメントだけを変更します。全インスタンスに対して変更してください。</translation>
     </message>
 </context>
 <context>
@@ -4184,8 +4463,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>異常なインスタンスには、保存後にこの変更が届きます。ロールアウトで試すことはできません。</translation>
     </message>
     <message>
-        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
-        <translation>この変更は、インスタンスが拒否したバージョンに基づいています。原因を修正しない限り、この変更も失敗します。「ステータス」タブから正常に動作するバージョンに戻せます。</translation>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Instances” leads back to the version that works.</source>
+        <translation>この変更は、インスタンスが拒否したバージョンに基づいています。原因を修正しない限り、この変更も失敗します。「インスタンス」タブから正常に動作するバージョンに戻せます。</translation>
     </message>
 </context>
 <context>
@@ -4567,10 +4846,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ポリシーはまだありません</translation>
     </message>
     <message>
-        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
-        <translation>ポリシーはアプリケーションを保護します。変更にはロールアウトが必要になり、承認も必須にできます。</translation>
-    </message>
-    <message>
         <source>If several policies cover an application or a service, only the most specific one applies.</source>
         <translation>アプリケーションやサービスに複数のポリシーが該当する場合、最も具体的なものだけが適用されます。</translation>
     </message>
@@ -4581,6 +4856,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Requires</source>
         <translation>要件</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals. For services, it sets a floor and a restart budget.</source>
+        <translation>ポリシーはアプリケーションを保護します。変更にはロールアウトが必要になり、承認も必須にできます。サービスには下限と再起動の上限を設定します。</translation>
     </message>
 </context>
 <context>
@@ -4689,6 +4968,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Restart budget</source>
         <translation>再起動の上限</translation>
     </message>
+    <message>
+        <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
+        <translation>新しいバージョンのために同時に再起動または再読み込みできる、サービスのインスタンスの数です。数値か、25% などの割合で指定します。ほかのインスタンスは順番を待ちます。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyLock</name>
+    <message>
+        <source>Protected</source>
+        <extracomment>Beside the name of an application that a policy covers.</extracomment>
+        <translation>保護対象</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4788,13 +5079,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 は緊急時に %2 を変更できなくなります。</translation>
     </message>
     <message>
-        <source>Simultaneous restarts are limited to %1.</source>
+        <source>The restart budget is %1.</source>
         <extracomment>%1: a number of instances or a percentage.</extracomment>
-        <translation>同時に再起動できるのは %1 までです。</translation>
+        <translation>再起動の上限は %1 です。</translation>
     </message>
     <message>
-        <source>Restart budget</source>
-        <translation>再起動の上限</translation>
+        <source>Budget %1</source>
+        <extracomment>What a policy requires, in very few words. The restart budget is a number of instances or a percentage.</extracomment>
+        <translation>再起動上限 %1</translation>
+    </message>
+    <message>
+        <source>%1% floor, budget %2</source>
+        <translation>下限 %1%、再起動上限 %2</translation>
     </message>
 </context>
 <context>
@@ -5500,6 +5796,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
         <translation>「%1」の入力を修正してください。%2</translation>
     </message>
+    <message>
+        <source>Add Wave</source>
+        <extracomment>Button: opens a list of labels. The chosen one becomes the next wave of a rollout.</extracomment>
+        <translation>ウェーブを追加</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>%1: title of a field. %2: its value.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No running instance is known in these waves: %1</source>
+        <extracomment>%1: one or more labels.</extracomment>
+        <translation>次のウェーブには実行中のインスタンスが見つかりません: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -5646,11 +5957,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ロールアウト中: ステップ %1 / %2</translation>
     </message>
     <message>
-        <source>In this step: %1. Bake time: %2.</source>
-        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
-        <translation>このステップの対象: %1。観察時間: %2。</translation>
-    </message>
-    <message>
         <source>Being promoted</source>
         <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
         <translation>昇格中</translation>
@@ -5682,10 +5988,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>アプリケーションへの別の変更により、ロールアウトは終了しました。</translation>
     </message>
     <message>
-        <source>Reading the rollout…</source>
-        <translation>ロールアウトを読み込み中…</translation>
-    </message>
-    <message>
         <source>This node is too old for rollouts and schemas</source>
         <translation>このノードは古いため、ロールアウトとスキーマに対応していません</translation>
     </message>
@@ -5702,14 +6004,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>お使いのトークンでは読み取れません。</translation>
     </message>
     <message>
-        <source>No rollout yet</source>
-        <translation>ロールアウトはまだありません</translation>
-    </message>
-    <message>
-        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
-        <translation>まず少数のインスタンスで変更を試すには、設定を編集し、「保存…」の代わりに「ロールアウト…」を選んでください。</translation>
-    </message>
-    <message>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>%1 が %2 に開始しました。</translation>
@@ -5717,11 +6011,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Reason: %1</source>
         <translation>理由: %1</translation>
-    </message>
-    <message>
-        <source>Rollout</source>
-        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
-        <translation>ロールアウト</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -5756,18 +6045,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show</source>
         <translation>表示</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>現在</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>変更前</translation>
-    </message>
-    <message>
-        <source>With the rollout</source>
-        <translation>ロールアウト後</translation>
     </message>
     <message>
         <source>Save or discard your edits first.</source>
@@ -5869,16 +6146,40 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>到達できないサイト: %1</translation>
     </message>
-    <message>
-        <source>The application has changed since. The tab “Status” shows its latest change.</source>
-        <translation>その後アプリケーションは変更されています。最新の変更は「ステータス」タブにあります。</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
         <source>Showing this rollout requires a newer release of the console.</source>
         <translation>より新しいコンソールが必要です。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RunningDiff</name>
+    <message>
+        <source>Before</source>
+        <translation>変更前</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>現在</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>ロールアウト後</translation>
+    </message>
+    <message>
+        <source>Works (%1)</source>
+        <extracomment>Titles of two versions of a configuration. %1: the name of the version, such as 3f9c2ab.</extracomment>
+        <translation>正常に動作 (%1)</translation>
+    </message>
+    <message>
+        <source>Running (%1)</source>
+        <translation>実行中 (%1)</translation>
+    </message>
+    <message>
+        <source>Stored (%1)</source>
+        <translation>保存済み (%1)</translation>
     </message>
 </context>
 <context>
@@ -6139,6 +6440,32 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>To use this secret, write %1 in a configuration.</source>
         <translation>このシークレットを使うには、設定に %1 と記述します。</translation>
     </message>
+    <message>
+        <source>its programs may still use this version</source>
+        <translation>プログラムがまだこのバージョンを使用している可能性あり</translation>
+    </message>
+    <message>
+        <source>its instances may fall back to this version</source>
+        <translation>インスタンスがこのバージョンに戻る可能性あり</translation>
+    </message>
+    <message>
+        <source>its instances still use this version</source>
+        <translation>インスタンスがまだこのバージョンを使用中</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) still use this version</source>
+        <translation>
+            <numerusform>%Ln 個のインスタンスがまだこのバージョンを使用中</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stored, but another version is still needed</source>
+        <translation>保存済み、ただし別のバージョンがまだ必要</translation>
+    </message>
+    <message>
+        <source>stored; what runs is unknown</source>
+        <translation>保存済み、実行中のバージョンは不明</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SecretField</name>
@@ -6255,18 +6582,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>シークレット %2 のバージョン %1 のロールアウト</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::SeriesLegend</name>
-    <message>
-        <source>Show all</source>
-        <extracomment>Button next to a plot, if some of its lines are hidden</extracomment>
-        <translation>すべて表示</translation>
-    </message>
-    <message>
-        <source>Lines of the plots</source>
-        <translation>グラフの線</translation>
     </message>
 </context>
 <context>
@@ -6514,6 +6829,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Put Back in Service…</source>
         <translation>運用を再開…</translation>
     </message>
+    <message>
+        <source>Show Form</source>
+        <translation>フォームを表示</translation>
+    </message>
+    <message>
+        <source>Hide Form</source>
+        <translation>フォームを隠す</translation>
+    </message>
+    <message>
+        <source>An instance of “nesoi run” has registered this host, and reverts your edits.</source>
+        <translation>このホストは「nesoi run」のインスタンスが登録したもので、編集しても元に戻されます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ShortcutsDialog</name>
@@ -6592,17 +6919,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1、%2、要確認</translation>
     </message>
-    <message>
-        <source>%1, %2</source>
-        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
-        <translation>%1、%2</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln change(s) waiting for approval</source>
         <extracomment>%1 is the name of a page.</extracomment>
         <translation>
             <numerusform>%1、承認待ちの変更 %Ln 件</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, %2, critical</source>
+        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
+        <translation>%1、%2、重大</translation>
     </message>
 </context>
 <context>
@@ -6669,6 +6996,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
         <translation>クラスターはこのアカウントを受け付けません。発行者 %1 とオーディエンス %2 を信頼するトークンを管理者に依頼してください。</translation>
     </message>
+    <message>
+        <source>Your token has expired. Enter another one.</source>
+        <translation>トークンの期限が切れました。別のトークンを入力してください。</translation>
+    </message>
+    <message>
+        <source>&amp;Import a Context File…</source>
+        <translation>コンテキストをインポート(&amp;I)…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusList</name>
@@ -6692,6 +7027,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Acknowledge</source>
         <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
         <translation>確認済みにする</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <extracomment>When a problem began. %1: a date and a time, or a text such as &quot;2 min ago&quot;.</extracomment>
+        <translation>%1 またはそれ以前</translation>
     </message>
 </context>
 <context>
@@ -6726,12 +7066,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restart their programs, or delete the hosts that are gone for good.</source>
         <translation>プログラムを再起動するか、不要になったホストを削除してください。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln delivery attempt(s) failed.</source>
-        <translation>
-            <numerusform>配信に %Ln 回失敗しました。</numerusform>
-        </translation>
     </message>
     <message>
         <source>See its deliveries for the cause, and check the receiver.</source>
@@ -7240,44 +7574,27 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
         <translation>もう一度失効、ローテーション、または破棄してから、この警告を確認済みにしてください。</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::StatusView</name>
     <message>
-        <source>Instances</source>
-        <translation>インスタンス</translation>
+        <source>Undo the deletion of %1, or stop these instances.</source>
+        <translation>%1 の削除を元に戻すか、これらのインスタンスを停止してください。</translation>
     </message>
     <message>
-        <source>Status</source>
-        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
-        <translation>ステータス</translation>
+        <source>Create %1, or correct --app of these instances.</source>
+        <translation>%1 を作成するか、これらのインスタンスの --app を修正してください。</translation>
     </message>
     <message>
-        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
-        <translation>異常なインスタンスが表示されない場合があります。すべてのノードをリリース 0.4.0 以降にアップグレードしてください。</translation>
-    </message>
-    <message>
-        <source>Reading hosts…</source>
-        <translation>ホストを読み込み中…</translation>
-    </message>
-    <message>
-        <source>No instance is registered. Start one with: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>登録されたインスタンスはありません。次のコマンドで起動してください: %1</translation>
+        <source>See the logs of these instances to find out why they wait for %1.</source>
+        <translation>これらのインスタンスが %1 を待っている理由は、それぞれのログで確認してください。</translation>
     </message>
     <message numerus="yes">
-        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <source>%Ln delivery attempt(s) to a web-hook failed.</source>
         <translation>
-            <numerusform>このバージョンは %Ln 個の異常なインスタンスで動作しています。</numerusform>
+            <numerusform>Web フックへの配信に %Ln 回失敗しました。</numerusform>
         </translation>
     </message>
     <message>
-        <source>Undo…</source>
-        <translation>元に戻す…</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>復元…</translation>
+        <source>The health of its instances is unknown, because this node is too old.</source>
+        <translation>このノードは古いため、インスタンスの正常性は不明です。</translation>
     </message>
 </context>
 <context>
@@ -7368,40 +7685,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
         <translation>不明</translation>
     </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <extracomment>At the end of a list of values that is too long</extracomment>
-        <translation>
-            <numerusform>ほか %Ln</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
-    <name>nesoi::TimePlots</name>
+    <name>nesoi::TimelineView</name>
     <message>
-        <source>%1: almost certainly dead</source>
-        <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
-        <translation>%1: ほぼ確実に停止</translation>
+        <source>Undo…</source>
+        <translation>元に戻す…</translation>
     </message>
     <message>
-        <source>Writes per second</source>
-        <extracomment>Title of a plot, with the unit: writes in the whole cluster</extracomment>
-        <translation>毎秒の書き込み</translation>
-    </message>
-    <message>
-        <source>over %1: lagging</source>
-        <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
-        <translation>%1 超: 遅れ</translation>
-    </message>
-    <message>
-        <source>Seconds since the last comparison</source>
-        <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
-        <translation>最後の比較からの秒数</translation>
-    </message>
-    <message>
-        <source>Suspicion of failure (phi)</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>障害の疑わしさ（phi）</translation>
+        <source>Restore…</source>
+        <translation>復元…</translation>
     </message>
 </context>
 <context>
@@ -7586,6 +7879,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Rotate</source>
         <translation>ローテーション</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>期限切れ</translation>
     </message>
 </context>
 <context>
@@ -7814,6 +8111,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Title of a column: the short name of a version of a resource, such as 3f9c2ab.</extracomment>
         <translation>バージョン</translation>
     </message>
+    <message>
+        <source>secret %1</source>
+        <extracomment>Among the keys that a change has changed. %1: name of a secret.</extracomment>
+        <translation>シークレット %1</translation>
+    </message>
+    <message>
+        <source>put back in service</source>
+        <extracomment>What happened to a host.</extracomment>
+        <translation>運用を再開</translation>
+    </message>
+    <message>
+        <source>taken out of service</source>
+        <translation>運用を停止</translation>
+    </message>
+    <message>
+        <source>Proposed by %1</source>
+        <extracomment>%1: name of a user.</extracomment>
+        <translation>%1 が提案</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::WelcomePage</name>
@@ -7831,7 +8147,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;Connect</source>
-        <extracomment>Button: connects to a cluster.</extracomment>
         <translation>接続(&amp;C)</translation>
     </message>
     <message>
@@ -7848,10 +8163,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>クラスターがまだありませんか?</translation>
     </message>
     <message>
-        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
-        <translation>Nesoi のソースのフォルダーでこのコマンドを実行すると、このマシンで 3 つのノードが起動します。その後、上のアドレスに接続してください。</translation>
-    </message>
-    <message>
         <source>Command that starts a cluster</source>
         <translation>クラスターを起動するコマンド</translation>
     </message>
@@ -7864,6 +8175,20 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Import a context file…</source>
         <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
         <translation>コンテキストをインポート(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>The console keeps trying to connect.</source>
+        <translation>自動で再試行します。</translation>
+    </message>
+    <message>
+        <source>&amp;Retry now</source>
+        <extracomment>Button: connects to a cluster.</extracomment>
+        <translation>今すぐ再試行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>To start a node on this computer, run this command. Then connect to 127.0.0.1:%1.</source>
+        <extracomment>%1 is a port.</extracomment>
+        <translation>このコンピューターでノードを起動するには、このコマンドを実行します。その後、127.0.0.1:%1 に接続してください。</translation>
     </message>
 </context>
 <context>
@@ -7959,6 +8284,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Import a Context File…</source>
         <translation>コンテキストファイルをインポート…</translation>
+    </message>
+    <message>
+        <source>Undo Last Cha&amp;nge…</source>
+        <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
+        <translation>最後の変更を元に戻す(&amp;Z)…</translation>
     </message>
 </context>
 </TS>

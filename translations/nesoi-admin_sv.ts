@@ -614,14 +614,6 @@
 <context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
-        <source>Key, such as pool.max</source>
-        <translation>Nyckel, till exempel pool.max</translation>
-    </message>
-    <message>
-        <source>Author</source>
-        <translation>Författare</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>Tidsintervall</translation>
     </message>
@@ -648,6 +640,15 @@
     <message>
         <source>End of the time range</source>
         <translation>Tidsintervallets slut</translation>
+    </message>
+    <message>
+        <source>Filter by any word, or like this: %1</source>
+        <extracomment>%1: an example of a filter.</extracomment>
+        <translation>Filtrera på valfritt ord eller så här: %1</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Filtrera på sökväg, författare, nyckel eller anledning</translation>
     </message>
 </context>
 <context>
@@ -766,6 +767,15 @@
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (inte i konfigurationen)</translation>
     </message>
+    <message>
+        <source>Spelling of the patches</source>
+        <translation>Patcharnas skrivsätt</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Skrivsätt i patchen för %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -821,25 +831,9 @@
         <translation>Ändringar</translation>
     </message>
     <message>
-        <source>Path, such as /app/shop or /srv/</source>
-        <translation>Sökväg, till exempel /app/shop eller /srv/</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>Sökväg</translation>
-    </message>
-    <message>
-        <source>Point in time</source>
-        <translation>Tidpunkt</translation>
-    </message>
-    <message>
         <source>&amp;Compare With Now…</source>
-        <extracomment>Button beside a point in time.</extracomment>
+        <extracomment>Button: asks for an earlier point in time.</extracomment>
         <translation>&amp;Jämför med nu…</translation>
-    </message>
-    <message>
-        <source>Lists what was different at that time, and lets you restore it</source>
-        <translation>Visar vad som var annorlunda då och kan återställa det</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -944,17 +938,25 @@
         <translation>Varje instans ändrar sin värd när den får en ny konfiguration</translation>
     </message>
     <message>
-        <source>Filter by path, author, key or reason</source>
-        <translation>Filtrera på sökväg, författare, nyckel eller anledning</translation>
-    </message>
-    <message>
         <source>State at</source>
-        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <extracomment>Label before a date and a time.</extracomment>
         <translation>Läget den</translation>
     </message>
     <message>
         <source>The history no longer has that change</source>
         <translation>Ändringen finns inte längre i historiken</translation>
+    </message>
+    <message>
+        <source>Compare an earlier state with now</source>
+        <translation>Jämför ett tidigare läge med nuläget</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Jämför</translation>
+    </message>
+    <message>
+        <source>Lists what was different at an earlier time, and lets you restore it</source>
+        <translation>Visar vad som var annorlunda vid en tidigare tidpunkt och kan återställa det</translation>
     </message>
 </context>
 <context>
@@ -1077,7 +1079,6 @@
     <name>nesoi::CompareDialog</name>
     <message>
         <source>Differences: %1 of %2 are shown. Equal: %3.</source>
-        <extracomment>%1 to %3 are numbers of resources.</extracomment>
         <translation>Skillnader: %1 av %2 visas. Lika: %3.</translation>
     </message>
     <message>
@@ -1215,6 +1216,77 @@
         <extracomment>%1: name of an application.</extracomment>
         <translation>De valda nycklarna kopierades till %1</translation>
     </message>
+    <message>
+        <source>&amp;Try Again</source>
+        <translation>&amp;Försök igen</translation>
+    </message>
+    <message>
+        <source>Cannot reach %1</source>
+        <extracomment>%1: name of a cluster, or address of a node.</extracomment>
+        <translation>%1 kan inte nås</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>Inget jämfördes</translation>
+    </message>
+    <message>
+        <source>Schemas and web-hooks are not compared.</source>
+        <translation>Scheman och webbhookar jämförs inte.</translation>
+    </message>
+    <message>
+        <source>Tokens, policies, secrets and rollouts are not compared.</source>
+        <translation>Token, policyer, hemligheter och utrullningar jämförs inte.</translation>
+    </message>
+    <message>
+        <source>The two applications are equal</source>
+        <translation>De två applikationerna är lika</translation>
+    </message>
+    <message>
+        <source>No difference matches the filters</source>
+        <translation>Ingen skillnad matchar filtren</translation>
+    </message>
+    <message>
+        <source>No differences, but not everything could be compared</source>
+        <translation>Inga skillnader, men allt kunde inte jämföras</translation>
+    </message>
+    <message>
+        <source>Only the hosts differ</source>
+        <translation>Bara värdarna skiljer sig</translation>
+    </message>
+    <message>
+        <source>No application matches %1 or %2</source>
+        <extracomment>Both are patterns for names, such as staging-*.</extracomment>
+        <translation>Ingen applikation matchar %1 eller %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln pair(s) of applications</source>
+        <translation>
+            <numerusform>Lika: %Ln applikationspar</numerusform>
+            <numerusform>Lika: %Ln applikationspar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each node</source>
+        <translation>
+            <numerusform>Lika: %Ln resurs på varje nod</numerusform>
+            <numerusform>Lika: %Ln resurser på varje nod</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each side</source>
+        <translation>
+            <numerusform>Lika: %Ln resurs på varje sida</numerusform>
+            <numerusform>Lika: %Ln resurser på varje sida</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Filtrera på namn</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Applikation</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1257,6 +1329,30 @@
         <source>&amp;Application</source>
         <translation>A&amp;pplikation</translation>
     </message>
+    <message>
+        <source>Each pattern must be a valid name with exactly one *.</source>
+        <translation>Varje mönster måste vara ett giltigt namn med exakt en *.</translation>
+    </message>
+    <message>
+        <source>The two patterns must differ.</source>
+        <translation>De två mönstren måste vara olika.</translation>
+    </message>
+    <message>
+        <source>&amp;Pairs of applications in this cluster</source>
+        <translation>Applikationspa&amp;r i det här klustret</translation>
+    </message>
+    <message>
+        <source>Pattern for the left side</source>
+        <translation>Mönster för vänster sida</translation>
+    </message>
+    <message>
+        <source>Pattern for the right side</source>
+        <translation>Mönster för höger sida</translation>
+    </message>
+    <message>
+        <source>The * stands for the part of the name that both applications of a pair share.</source>
+        <translation>* står för den del av namnet som är gemensam för båda applikationerna i ett par.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Comparisons</name>
@@ -1288,6 +1384,10 @@
     <message>
         <source>Configuration</source>
         <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>The configuration has an error. To fix it, show the file for all instances.</source>
+        <translation>Konfigurationen har ett fel. Visa filen för alla instanser för att rätta det.</translation>
     </message>
 </context>
 <context>
@@ -1344,6 +1444,10 @@
         <source>Click to choose another connection.</source>
         <translation>Klicka för att välja en annan anslutning.</translation>
     </message>
+    <message>
+        <source>Sign-in needed</source>
+        <translation>Inloggning krävs</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionControl</name>
@@ -1381,6 +1485,14 @@
         <source>%1 could not be imported</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>%1 kunde inte importeras</translation>
+    </message>
+    <message>
+        <source>Cannot check whether the context file is for this cluster</source>
+        <translation>Det går inte att kontrollera om kontextfilen gäller det här klustret</translation>
+    </message>
+    <message>
+        <source>Your token has expired.</source>
+        <translation>Din token har gått ut.</translation>
     </message>
 </context>
 <context>
@@ -1788,6 +1900,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Needs no approval, but keeps the canary and the rollback.</source>
         <translation>Kräver inget godkännande men behåller canary och tillbakarullning.</translation>
     </message>
+    <message>
+        <source>Shows or hides the options of the rollout.</source>
+        <translation>Visar eller döljer utrullningens alternativ.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -2062,6 +2178,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Now</source>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>Nu</translation>
+    </message>
+    <message>
+        <source>Your last edit for “%1” in %2 was not kept</source>
+        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
+        <translation>Din senaste redigering för ”%1” i %2 behölls inte</translation>
+    </message>
+    <message>
+        <source>It could not become a patch.</source>
+        <translation>Den kunde inte göras om till en patch.</translation>
+    </message>
+    <message>
+        <source>Copy the text</source>
+        <translation>Kopiera texten</translation>
     </message>
 </context>
 <context>
@@ -2568,6 +2697,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln webbhookar valda</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deliveries</source>
+        <extracomment>Tab: the notifications that were sent to a web-hook.</extracomment>
+        <translation>Leveranser</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HostForm</name>
@@ -2788,7 +2922,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3f9c2ab&quot;.</extracomment>
         <translation>Konfiguration</translation>
     </message>
     <message>
@@ -2810,29 +2944,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Labels</source>
         <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
         <translation>Etiketter</translation>
-    </message>
-    <message>
-        <source>current, refused the change</source>
-        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
-        <translation>aktuell, avvisade ändringen</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>avvisades</translation>
-    </message>
-    <message>
-        <source>current</source>
-        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
-        <translation>aktuell</translation>
-    </message>
-    <message>
-        <source>old</source>
-        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
-        <translation>gammal</translation>
-    </message>
-    <message>
-        <source>trying</source>
-        <translation>testar</translation>
     </message>
     <message>
         <source>Its --verify command did not accept the change.</source>
@@ -2921,6 +3032,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
         <translation>En plats blev onåbar: %1</translation>
     </message>
+    <message>
+        <source>%1 (refused %2)</source>
+        <extracomment>About a host. %1: such as &quot;shop: 3f9c2ab&quot;; %2: the name of a later version.</extracomment>
+        <translation>%1 (avvisade %2)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2982,10 +3098,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Version</translation>
     </message>
     <message>
-        <source>Labels</source>
-        <translation>Etiketter</translation>
-    </message>
-    <message>
         <source>Patches</source>
         <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
         <translation>Patchar</translation>
@@ -2995,34 +3107,104 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Tillstånd</translation>
     </message>
     <message>
-        <source>health check failing (%1)</source>
-        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
-        <translation>hälsokontrollen misslyckas (%1)</translation>
+        <source>Site</source>
+        <extracomment>Title of a column: a data centre, for example.</extracomment>
+        <translation>Plats</translation>
     </message>
     <message>
-        <source>not registered, may be restarting</source>
-        <extracomment>State of an instance during a rollout.</extracomment>
-        <translation>inte registrerad, startar kanske om</translation>
+        <source>Since %1</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Sedan %1</translation>
     </message>
     <message>
-        <source>refused the current version: %1</source>
-        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
-        <translation>avvisade den aktuella versionen: %1</translation>
+        <source>Reason</source>
+        <extracomment>Title of a column: why an instance has its state or its version.</extracomment>
+        <translation>Anledning</translation>
     </message>
     <message>
-        <source>(not known)</source>
-        <translation>(okända)</translation>
+        <source>waiting</source>
+        <extracomment>State of an instance: it has no configuration yet.</extracomment>
+        <translation>väntar</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>startar</translation>
+    </message>
+    <message>
+        <source>serving</source>
+        <extracomment>State of an instance: it is healthy, and gets requests.</extracomment>
+        <translation>i drift</translation>
+    </message>
+    <message>
+        <source>unhealthy</source>
+        <translation>felande</translation>
+    </message>
+    <message>
+        <source>restarting</source>
+        <translation>startar om</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>kraschad</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>stoppad</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <extracomment>State of an instance: its heartbeats have stopped.</extracomment>
+        <translation>tyst</translation>
+    </message>
+    <message>
+        <source>token refused</source>
+        <translation>token avvisad</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>okänt</translation>
+    </message>
+    <message>
+        <source>stored (%1)</source>
+        <extracomment>These are about the version of a configuration that an instance runs. %1: its name, such as 3f9c2ab.</extracomment>
+        <translation>sparad (%1)</translation>
+    </message>
+    <message>
+        <source>unconfirmed (%1)</source>
+        <translation>obekräftad (%1)</translation>
+    </message>
+    <message>
+        <source>trying (%1)</source>
+        <translation>testar (%1)</translation>
+    </message>
+    <message>
+        <source>old (%1)</source>
+        <translation>gammal (%1)</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>The version of an instance that has no configuration.</extracomment>
+        <translation>ingen</translation>
+    </message>
+    <message>
+        <source>Refused the stored version. %1</source>
+        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
+        <translation>Avvisade den sparade versionen. %1</translation>
+    </message>
+    <message>
+        <source>Its file is current, but its program was not restarted or signalled.</source>
+        <translation>Dess fil är aktuell, men dess program har varken startats om eller fått någon signal.</translation>
+    </message>
+    <message>
+        <source>Its token may not read the application.</source>
+        <translation>Dess token får inte läsa applikationen.</translation>
     </message>
 </context>
 <context>
     <name>nesoi::InstancesLine</name>
-    <message>
-        <source>Saved version: %1 of %2 instances use it</source>
-        <translation>Sparad version: %1 av %2 instanser använder den</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln refused</source>
-        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1, %Ln avvisade den</numerusform>
             <numerusform>%1, %Ln avvisade den</numerusform>
@@ -3030,43 +3212,80 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message numerus="yes">
         <source>%1, %Ln in a rollout</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1, %Ln i en utrullning</numerusform>
             <numerusform>%1, %Ln i en utrullning</numerusform>
         </translation>
     </message>
     <message>
-        <source>No live instance uses this application.</source>
-        <translation>Ingen aktiv instans använder applikationen.</translation>
+        <source>No instance is in service</source>
+        <translation>Ingen instans är i drift</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Okänt hälsoläge och okänd version i drift</translation>
     </message>
     <message numerus="yes">
-        <source>0 of %Ln instance(s) healthy</source>
+        <source>%L1 of %Ln instance(s) healthy</source>
         <translation>
-            <numerusform>0 av %Ln instans frisk</numerusform>
-            <numerusform>0 av %Ln instanser friska</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln unhealthy</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln felande</numerusform>
-            <numerusform>%1, %Ln felande</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln expired</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1, %Ln utgången</numerusform>
-            <numerusform>%1, %Ln utgångna</numerusform>
+            <numerusform>%L1 av %Ln instans frisk</numerusform>
+            <numerusform>%L1 av %Ln instanser friska</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 (your token may not see all unhealthy ones)</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>%1 (din token ser kanske inte alla felande)</translation>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, såvitt känt</translation>
+    </message>
+    <message>
+        <source>Stored version on %L1 of %L2</source>
+        <extracomment>%1 and %2: numbers of instances.</extracomment>
+        <translation>Sparad version på %L1 av %L2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unconfirmed</source>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln obekräftad</numerusform>
+            <numerusform>%1, %Ln obekräftade</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesTab</name>
+    <message>
+        <source>Instances</source>
+        <extracomment>Title of a tab: the running copies of an application&apos;s program.</extracomment>
+        <translation>Instanser</translation>
+    </message>
+    <message>
+        <source>Restore Working Version…</source>
+        <translation>Återställ fungerande version…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
+        <translation>Skillnad</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
+        <translation>Tidslinje</translation>
+    </message>
+    <message>
+        <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
+        <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
+        <translation>I tur och ordning: %L1 färdiga, %L2 testar, %L3 väntar</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>Noden är för gammal för att lista instanser. Uppgradera den till version 0.5.0 eller senare.</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Ingen instans är registrerad. Starta en med: %1</translation>
     </message>
 </context>
 <context>
@@ -3230,17 +3449,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nesoi-konsol</translation>
     </message>
     <message>
-        <source>&amp;Retry now</source>
-        <translation>&amp;Försök igen nu</translation>
-    </message>
-    <message>
         <source>%1 can&apos;t be reached</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 kan inte nås</translation>
-    </message>
-    <message>
-        <source>The console keeps trying to connect.</source>
-        <translation>Konsolen fortsätter att försöka ansluta.</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3356,21 +3567,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::MemberModel</name>
     <message>
-        <source>leader, connected</source>
-        <extracomment>Of a member: it is the leader of the cluster, and the console is connected to it.</extracomment>
-        <translation>ledare, ansluten</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <extracomment>Of a member: it is the leader of the cluster.</extracomment>
-        <translation>ledare</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <extracomment>Of a member: the console is connected to it.</extracomment>
-        <translation>ansluten</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <extracomment>A number of milliseconds.</extracomment>
         <translation>%1 ms</translation>
@@ -3386,7 +3582,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Role</source>
-        <extracomment>Title of a column: whether a member is the leader, and whether the console is connected to it.</extracomment>
+        <extracomment>Title of a column: whether a member is the leader or a voter, and whether the console is connected to it.</extracomment>
         <translation>Roll</translation>
     </message>
     <message>
@@ -3419,14 +3615,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Minne</translation>
     </message>
     <message>
-        <source>Data size</source>
-        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
-        <translation>Datastorlek</translation>
+        <source>unknown</source>
+        <extracomment>Of the memory or the number of resources of a member.</extracomment>
+        <translation>okänt</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <extracomment>Of the memory or the data size of a member.</extracomment>
-        <translation>okänt</translation>
+        <source>Resources</source>
+        <extracomment>Title of a column: how many resources a member stores.</extracomment>
+        <translation>Resurser</translation>
+    </message>
+    <message>
+        <source>Applications, schemas, web-hooks, hosts, and the marks of hosts that are out of service.</source>
+        <translation>Applikationer, scheman, webbhookar, värdar och markeringarna för värdar som är ur drift.</translation>
     </message>
 </context>
 <context>
@@ -3546,6 +3746,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
         <translation>för %1 s sedan</translation>
     </message>
+    <message>
+        <source>voter</source>
+        <extracomment>Mark of a node that counts towards the majority</extracomment>
+        <translation>röstande</translation>
+    </message>
+    <message>
+        <source>outgoing voter</source>
+        <extracomment>Mark of a node that counts towards the majority until the change of the voters is complete</extracomment>
+        <translation>avgående röstande</translation>
+    </message>
+    <message>
+        <source>The last change of the voters is not complete. Keep the former voters running.</source>
+        <translation>Det senaste bytet av röstande noder är inte klart. Låt de tidigare röstande noderna vara igång.</translation>
+    </message>
+    <message>
+        <source>No voters are declared, so all nodes that have not left count towards the majority.</source>
+        <translation>Inga röstande noder har angetts, så alla noder som inte har lämnat klustret räknas in i majoriteten.</translation>
+    </message>
+    <message>
+        <source>Live voters: %L1 of %L2. A majority needs %L3.</source>
+        <extracomment>%1 to %3 are numbers of nodes.</extracomment>
+        <translation>Aktiva röstande noder: %L1 av %L2. En majoritet kräver %L3.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3594,14 +3817,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Karta</translation>
     </message>
     <message>
-        <source>Cluster plots</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Klusterdiagram</translation>
+        <source>Co&amp;mpare With This Node</source>
+        <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
+        <translation>&amp;Jämför med den här noden</translation>
     </message>
     <message>
-        <source>Node plots</source>
-        <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Noddiagram</translation>
+        <source>Plots</source>
+        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
+        <translation>Diagram</translation>
     </message>
 </context>
 <context>
@@ -3763,6 +3986,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>failed (5xx)</source>
         <translation>misslyckade (5xx)</translation>
     </message>
+    <message>
+        <source>Writes per second in the whole cluster</source>
+        <extracomment>Title of a plot, with the unit.</extracomment>
+        <translation>Skrivningar per sekund i hela klustret</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OfflineNotice</name>
@@ -3802,6 +4030,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Sign In…</source>
         <translation>Logga in…</translation>
+    </message>
+    <message>
+        <source>This is the last known state. Sign in to continue. Your unsent changes are kept.</source>
+        <translation>Det här är det senast kända tillståndet. Logga in för att fortsätta. Ändringar som du inte har skickat finns kvar.</translation>
     </message>
 </context>
 <context>
@@ -3907,6 +4139,55 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The warning could not be acknowledged</source>
         <translation>Varningen kunde inte kvitteras</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchBar</name>
+    <message>
+        <source>Overridden for %1</source>
+        <translation>Åsidosatt för %1</translation>
+    </message>
+    <message>
+        <source>All instances</source>
+        <translation>Alla instanser</translation>
+    </message>
+    <message>
+        <source>Show for</source>
+        <extracomment>Before a list with &quot;All instances&quot;, labels and instances. It chooses whose configuration file is shown.</extracomment>
+        <translation>Visa för</translation>
+    </message>
+    <message>
+        <source>A patch keeps only your values, not your comments, order or layout.</source>
+        <translation>En patch behåller bara dina värden, inte kommentarer, ordning eller layout.</translation>
+    </message>
+    <message>
+        <source>This instance gets this file. To edit it, choose a label or all instances.</source>
+        <translation>Instansen får den här filen. Välj en etikett eller alla instanser för att redigera den.</translation>
+    </message>
+    <message>
+        <source>Values that you change here become the patch for “%1”.</source>
+        <extracomment>%1: a label of instances, or the name of a host.</extracomment>
+        <translation>Värden som du ändrar här blir patchen för ”%1”.</translation>
+    </message>
+    <message>
+        <source>Patches override the marked lines.</source>
+        <translation>Patchar åsidosätter de markerade raderna.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchEdit</name>
+    <message>
+        <source>The file has a syntax error.</source>
+        <translation>Filen har ett syntaxfel.</translation>
+    </message>
+    <message>
+        <source>A patch needs a file with keys at its top level.</source>
+        <translation>En patch kräver en fil med nycklar på översta nivån.</translation>
+    </message>
+    <message>
+        <source>A patch cannot hold this change of “%1”. It cannot set null, and changes only the first document of a file. Make the change for all instances.</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. Do not translate &quot;null&quot;.</extracomment>
+        <translation>En patch kan inte innehålla den här ändringen av ”%1”. Den kan inte sätta null och ändrar bara det första dokumentet i en fil. Gör ändringen för alla instanser.</translation>
     </message>
 </context>
 <context>
@@ -4248,8 +4529,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Felande instanser får ändringen när den har sparats. De kan inte prova den i en utrullning.</translation>
     </message>
     <message>
-        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
-        <translation>Ändringen bygger på en version som instanser har avvisat. Om den inte åtgärdar orsaken misslyckas den också. Fliken ”Status” leder tillbaka till versionen som fungerar.</translation>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Instances” leads back to the version that works.</source>
+        <translation>Ändringen bygger på en version som instanser har avvisat. Om den inte åtgärdar orsaken misslyckas den också. Fliken ”Instanser” leder tillbaka till versionen som fungerar.</translation>
     </message>
 </context>
 <context>
@@ -4644,10 +4925,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Det finns inga policyer än</translation>
     </message>
     <message>
-        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
-        <translation>En policy skyddar applikationer: varje ändring kräver en utrullning och eventuellt godkännanden.</translation>
-    </message>
-    <message>
         <source>If several policies cover an application or a service, only the most specific one applies.</source>
         <translation>Om flera policyer omfattar en applikation eller tjänst gäller bara den mest specifika.</translation>
     </message>
@@ -4658,6 +4935,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Requires</source>
         <translation>Kräver</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals. For services, it sets a floor and a restart budget.</source>
+        <translation>En policy skyddar applikationer: varje ändring kräver en utrullning och eventuellt godkännanden. För tjänster anger den en miniminivå och en omstartsbudget.</translation>
     </message>
 </context>
 <context>
@@ -4766,6 +5047,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Restart budget</source>
         <translation>Omstartsbudget</translation>
     </message>
+    <message>
+        <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
+        <translation>Hur många instanser av en tjänst som samtidigt får starta om eller läsa om konfigurationen för en ny version: ett antal eller en andel som 25%. De andra väntar på sin tur.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyLock</name>
+    <message>
+        <source>Protected</source>
+        <extracomment>Beside the name of an application that a policy covers.</extracomment>
+        <translation>Skyddad</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4867,13 +5160,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 får inte längre ändra %2 i ett nödläge.</translation>
     </message>
     <message>
-        <source>Simultaneous restarts are limited to %1.</source>
+        <source>The restart budget is %1.</source>
         <extracomment>%1: a number of instances or a percentage.</extracomment>
-        <translation>Samtidiga omstarter är begränsade till %1.</translation>
+        <translation>Omstartsbudgeten är %1.</translation>
     </message>
     <message>
-        <source>Restart budget</source>
-        <translation>Omstartsbudget</translation>
+        <source>Budget %1</source>
+        <extracomment>What a policy requires, in very few words. The restart budget is a number of instances or a percentage.</extracomment>
+        <translation>Budget %1</translation>
+    </message>
+    <message>
+        <source>%1% floor, budget %2</source>
+        <translation>Miniminivå %1 %, budget %2</translation>
     </message>
 </context>
 <context>
@@ -5579,6 +5877,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
         <translation>Rätta fältet ”%1”. %2</translation>
     </message>
+    <message>
+        <source>Add Wave</source>
+        <extracomment>Button: opens a list of labels. The chosen one becomes the next wave of a rollout.</extracomment>
+        <translation>Lägg till våg</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>%1: title of a field. %2: its value.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No running instance is known in these waves: %1</source>
+        <extracomment>%1: one or more labels.</extracomment>
+        <translation>Det finns ingen känd instans som körs i dessa vågor: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -5727,11 +6040,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Utrullning i steg %1 av %2</translation>
     </message>
     <message>
-        <source>In this step: %1. Bake time: %2.</source>
-        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
-        <translation>I det här steget: %1. Observationstid: %2.</translation>
-    </message>
-    <message>
         <source>Being promoted</source>
         <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
         <translation>Släpps till alla</translation>
@@ -5763,10 +6071,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>En annan ändring av applikationen har avslutat utrullningen.</translation>
     </message>
     <message>
-        <source>Reading the rollout…</source>
-        <translation>Läser utrullningen…</translation>
-    </message>
-    <message>
         <source>This node is too old for rollouts and schemas</source>
         <translation>Den här noden är för gammal för utrullningar och scheman</translation>
     </message>
@@ -5783,14 +6087,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Din token får inte läsa den.</translation>
     </message>
     <message>
-        <source>No rollout yet</source>
-        <translation>Ingen utrullning ännu</translation>
-    </message>
-    <message>
-        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
-        <translation>Om du först vill testa en ändring på några få instanser redigerar du konfigurationen och väljer ”Rulla ut…” i stället för ”Spara…”.</translation>
-    </message>
-    <message>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>Startad av %1, %2.</translation>
@@ -5798,11 +6094,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Reason: %1</source>
         <translation>Anledning: %1</translation>
-    </message>
-    <message>
-        <source>Rollout</source>
-        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
-        <translation>Utrullning</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -5837,18 +6128,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show</source>
         <translation>Visa</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>Nu</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>Före</translation>
-    </message>
-    <message>
-        <source>With the rollout</source>
-        <translation>Med utrullningen</translation>
     </message>
     <message>
         <source>Save or discard your edits first.</source>
@@ -5950,16 +6229,40 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>Onåbara platser: %1</translation>
     </message>
-    <message>
-        <source>The application has changed since. The tab “Status” shows its latest change.</source>
-        <translation>Applikationen har ändrats sedan dess. Fliken ”Status” visar den senaste ändringen.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
         <source>Showing this rollout requires a newer release of the console.</source>
         <translation>Den kräver en nyare konsol.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RunningDiff</name>
+    <message>
+        <source>Before</source>
+        <translation>Före</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Nu</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>Med utrullningen</translation>
+    </message>
+    <message>
+        <source>Works (%1)</source>
+        <extracomment>Titles of two versions of a configuration. %1: the name of the version, such as 3f9c2ab.</extracomment>
+        <translation>Fungerar (%1)</translation>
+    </message>
+    <message>
+        <source>Running (%1)</source>
+        <translation>Körs (%1)</translation>
+    </message>
+    <message>
+        <source>Stored (%1)</source>
+        <translation>Sparad (%1)</translation>
     </message>
 </context>
 <context>
@@ -6223,6 +6526,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>To use this secret, write %1 in a configuration.</source>
         <translation>Skriv %1 i en konfiguration för att använda hemligheten.</translation>
     </message>
+    <message>
+        <source>its programs may still use this version</source>
+        <translation>dess program kanske fortfarande använder versionen</translation>
+    </message>
+    <message>
+        <source>its instances may fall back to this version</source>
+        <translation>dess instanser kan falla tillbaka på versionen</translation>
+    </message>
+    <message>
+        <source>its instances still use this version</source>
+        <translation>dess instanser använder fortfarande versionen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) still use this version</source>
+        <translation>
+            <numerusform>%Ln instans använder fortfarande versionen</numerusform>
+            <numerusform>%Ln instanser använder fortfarande versionen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stored, but another version is still needed</source>
+        <translation>sparad, men en annan version behövs fortfarande</translation>
+    </message>
+    <message>
+        <source>stored; what runs is unknown</source>
+        <translation>sparad; okänt vad som körs</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SecretField</name>
@@ -6339,18 +6669,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>Rulla ut version %1 av hemligheten %2</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::SeriesLegend</name>
-    <message>
-        <source>Show all</source>
-        <extracomment>Button next to a plot, if some of its lines are hidden</extracomment>
-        <translation>Visa alla</translation>
-    </message>
-    <message>
-        <source>Lines of the plots</source>
-        <translation>Diagrammens linjer</translation>
     </message>
 </context>
 <context>
@@ -6605,6 +6923,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Put Back in Service…</source>
         <translation>Ta i drift igen…</translation>
     </message>
+    <message>
+        <source>Show Form</source>
+        <translation>Visa formulär</translation>
+    </message>
+    <message>
+        <source>Hide Form</source>
+        <translation>Dölj formulär</translation>
+    </message>
+    <message>
+        <source>An instance of “nesoi run” has registered this host, and reverts your edits.</source>
+        <translation>En instans av ”nesoi run” har registrerat värden och återtar dina ändringar.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ShortcutsDialog</name>
@@ -6683,11 +7013,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2, behöver uppmärksamhet</translation>
     </message>
-    <message>
-        <source>%1, %2</source>
-        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
-        <translation>%1, %2</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln change(s) waiting for approval</source>
         <extracomment>%1 is the name of a page.</extracomment>
@@ -6695,6 +7020,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln ändring väntar på godkännande</numerusform>
             <numerusform>%1, %Ln ändringar väntar på godkännande</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, %2, critical</source>
+        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
+        <translation>%1, %2, kritiskt</translation>
     </message>
 </context>
 <context>
@@ -6761,6 +7091,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
         <translation>Klustret godtar inte ditt konto. Be en administratör om en token som litar på utfärdaren %1 med målgruppen %2.</translation>
     </message>
+    <message>
+        <source>Your token has expired. Enter another one.</source>
+        <translation>Din token har gått ut. Ange en annan.</translation>
+    </message>
+    <message>
+        <source>&amp;Import a Context File…</source>
+        <translation>Importera konte&amp;xtfil…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusList</name>
@@ -6784,6 +7122,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Acknowledge</source>
         <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
         <translation>Kvittera</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <extracomment>When a problem began. %1: a date and a time, or a text such as &quot;2 min ago&quot;.</extracomment>
+        <translation>%1 eller tidigare</translation>
     </message>
 </context>
 <context>
@@ -6819,13 +7162,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restart their programs, or delete the hosts that are gone for good.</source>
         <translation>Starta om deras program eller ta bort de värdar som inte finns längre.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln delivery attempt(s) failed.</source>
-        <translation>
-            <numerusform>%Ln leveransförsök misslyckades.</numerusform>
-            <numerusform>%Ln leveransförsök misslyckades.</numerusform>
-        </translation>
     </message>
     <message>
         <source>See its deliveries for the cause, and check the receiver.</source>
@@ -7341,45 +7677,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
         <translation>Återkalla, rotera eller förstör dem igen. Kvittera sedan varningen.</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::StatusView</name>
     <message>
-        <source>Instances</source>
-        <translation>Instanser</translation>
+        <source>Undo the deletion of %1, or stop these instances.</source>
+        <translation>Ångra borttagningen av %1 eller stoppa dessa instanser.</translation>
     </message>
     <message>
-        <source>Status</source>
-        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
-        <translation>Status</translation>
+        <source>Create %1, or correct --app of these instances.</source>
+        <translation>Skapa %1 eller rätta --app för dessa instanser.</translation>
     </message>
     <message>
-        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
-        <translation>Felande instanser kan saknas här. Uppgradera alla noder till version 0.4.0 eller senare.</translation>
-    </message>
-    <message>
-        <source>Reading hosts…</source>
-        <translation>Läser värdar…</translation>
-    </message>
-    <message>
-        <source>No instance is registered. Start one with: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>Ingen instans är registrerad. Starta en med: %1</translation>
+        <source>See the logs of these instances to find out why they wait for %1.</source>
+        <translation>Se i instansernas loggar varför de väntar på %1.</translation>
     </message>
     <message numerus="yes">
-        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <source>%Ln delivery attempt(s) to a web-hook failed.</source>
         <translation>
-            <numerusform>Versionen körs på %Ln felande instans.</numerusform>
-            <numerusform>Versionen körs på %Ln felande instanser.</numerusform>
+            <numerusform>%Ln leveransförsök till en webbhook misslyckades.</numerusform>
+            <numerusform>%Ln leveransförsök till en webbhook misslyckades.</numerusform>
         </translation>
     </message>
     <message>
-        <source>Undo…</source>
-        <translation>Ångra…</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>Återställ…</translation>
+        <source>The health of its instances is unknown, because this node is too old.</source>
+        <translation>Instansernas hälsa är okänd, eftersom den här noden är för gammal.</translation>
     </message>
 </context>
 <context>
@@ -7470,41 +7789,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
         <translation>okänt</translation>
     </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <extracomment>At the end of a list of values that is too long</extracomment>
-        <translation>
-            <numerusform>och %Ln till</numerusform>
-            <numerusform>och %Ln till</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
-    <name>nesoi::TimePlots</name>
+    <name>nesoi::TimelineView</name>
     <message>
-        <source>%1: almost certainly dead</source>
-        <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
-        <translation>%1: så gott som död</translation>
+        <source>Undo…</source>
+        <translation>Ångra…</translation>
     </message>
     <message>
-        <source>Writes per second</source>
-        <extracomment>Title of a plot, with the unit: writes in the whole cluster</extracomment>
-        <translation>Skrivningar per sekund</translation>
-    </message>
-    <message>
-        <source>over %1: lagging</source>
-        <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
-        <translation>över %1: ligger efter</translation>
-    </message>
-    <message>
-        <source>Seconds since the last comparison</source>
-        <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
-        <translation>Sekunder sedan senaste jämförelsen</translation>
-    </message>
-    <message>
-        <source>Suspicion of failure (phi)</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Misstanke om fel (phi)</translation>
+        <source>Restore…</source>
+        <translation>Återställ…</translation>
     </message>
 </context>
 <context>
@@ -7690,6 +7984,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Rotate</source>
         <translation>Rotera</translation>
     </message>
+    <message>
+        <source>expired</source>
+        <translation>utgången</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>
@@ -7863,7 +8161,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>rollout rejected</source>
-        <translation>utrullning avvisad</translation>
+        <translation>utrullning avslagen</translation>
     </message>
     <message>
         <source>rollout not started</source>
@@ -7925,6 +8223,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Title of a column: the short name of a version of a resource, such as 3f9c2ab.</extracomment>
         <translation>Version</translation>
     </message>
+    <message>
+        <source>secret %1</source>
+        <extracomment>Among the keys that a change has changed. %1: name of a secret.</extracomment>
+        <translation>hemlighet %1</translation>
+    </message>
+    <message>
+        <source>put back in service</source>
+        <extracomment>What happened to a host.</extracomment>
+        <translation>tagen i drift igen</translation>
+    </message>
+    <message>
+        <source>taken out of service</source>
+        <translation>tagen ur drift</translation>
+    </message>
+    <message>
+        <source>Proposed by %1</source>
+        <extracomment>%1: name of a user.</extracomment>
+        <translation>Föreslagen av %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::WelcomePage</name>
@@ -7942,7 +8259,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;Connect</source>
-        <extracomment>Button: connects to a cluster.</extracomment>
         <translation>&amp;Anslut</translation>
     </message>
     <message>
@@ -7959,10 +8275,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Inget kluster ännu?</translation>
     </message>
     <message>
-        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
-        <translation>Starta tre noder på den här datorn med detta kommando, i mappen med Nesois källkod. Anslut sedan till adressen ovan.</translation>
-    </message>
-    <message>
         <source>Command that starts a cluster</source>
         <translation>Kommando som startar ett kluster</translation>
     </message>
@@ -7975,6 +8287,20 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Import a context file…</source>
         <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
         <translation>Importera konte&amp;xtfil…</translation>
+    </message>
+    <message>
+        <source>The console keeps trying to connect.</source>
+        <translation>Konsolen fortsätter att försöka ansluta.</translation>
+    </message>
+    <message>
+        <source>&amp;Retry now</source>
+        <extracomment>Button: connects to a cluster.</extracomment>
+        <translation>&amp;Försök igen nu</translation>
+    </message>
+    <message>
+        <source>To start a node on this computer, run this command. Then connect to 127.0.0.1:%1.</source>
+        <extracomment>%1 is a port.</extracomment>
+        <translation>Starta en nod på den här datorn med detta kommando. Anslut sedan till 127.0.0.1:%1.</translation>
     </message>
 </context>
 <context>
@@ -8070,6 +8396,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Import a Context File…</source>
         <translation>Importera en kontextfil…</translation>
+    </message>
+    <message>
+        <source>Undo Last Cha&amp;nge…</source>
+        <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
+        <translation>Ångra senaste &amp;ändringen…</translation>
     </message>
 </context>
 </TS>

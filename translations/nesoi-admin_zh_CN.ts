@@ -606,14 +606,6 @@
 <context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
-        <source>Key, such as pool.max</source>
-        <translation>键，例如 pool.max</translation>
-    </message>
-    <message>
-        <source>Author</source>
-        <translation>作者</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>时间范围</translation>
     </message>
@@ -640,6 +632,15 @@
     <message>
         <source>End of the time range</source>
         <translation>时间范围的终点</translation>
+    </message>
+    <message>
+        <source>Filter by any word, or like this: %1</source>
+        <extracomment>%1: an example of a filter.</extracomment>
+        <translation>按任意词筛选，或像这样：%1</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>按路径、作者、键或原因筛选</translation>
     </message>
 </context>
 <context>
@@ -758,6 +759,15 @@
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1（不在配置中）</translation>
     </message>
+    <message>
+        <source>Spelling of the patches</source>
+        <translation>补丁的写法</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>%1 的补丁的写法</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -813,25 +823,9 @@
         <translation>更改</translation>
     </message>
     <message>
-        <source>Path, such as /app/shop or /srv/</source>
-        <translation>路径，例如 /app/shop 或 /srv/</translation>
-    </message>
-    <message>
-        <source>Path</source>
-        <translation>路径</translation>
-    </message>
-    <message>
-        <source>Point in time</source>
-        <translation>时间点</translation>
-    </message>
-    <message>
         <source>&amp;Compare With Now…</source>
-        <extracomment>Button beside a point in time.</extracomment>
+        <extracomment>Button: asks for an earlier point in time.</extracomment>
         <translation>与现在比较(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>Lists what was different at that time, and lets you restore it</source>
-        <translation>列出当时的不同之处，并可将其恢复</translation>
     </message>
     <message>
         <source>Difference</source>
@@ -935,17 +929,25 @@
         <translation>每个实例收到新配置时都会更改其主机</translation>
     </message>
     <message>
-        <source>Filter by path, author, key or reason</source>
-        <translation>按路径、作者、键或原因筛选</translation>
-    </message>
-    <message>
         <source>State at</source>
-        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <extracomment>Label before a date and a time.</extracomment>
         <translation>比较时间点</translation>
     </message>
     <message>
         <source>The history no longer has that change</source>
         <translation>历史记录中已没有该更改</translation>
+    </message>
+    <message>
+        <source>Compare an earlier state with now</source>
+        <translation>将较早的状态与现在比较</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比较</translation>
+    </message>
+    <message>
+        <source>Lists what was different at an earlier time, and lets you restore it</source>
+        <translation>列出较早时间点的不同之处，并可将其恢复</translation>
     </message>
 </context>
 <context>
@@ -1067,7 +1069,6 @@
     <name>nesoi::CompareDialog</name>
     <message>
         <source>Differences: %1 of %2 are shown. Equal: %3.</source>
-        <extracomment>%1 to %3 are numbers of resources.</extracomment>
         <translation>差异：显示 %1 / %2。相同：%3。</translation>
     </message>
     <message>
@@ -1203,6 +1204,74 @@
         <extracomment>%1: name of an application.</extracomment>
         <translation>所选的键已复制到 %1</translation>
     </message>
+    <message>
+        <source>&amp;Try Again</source>
+        <translation>重试(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Cannot reach %1</source>
+        <extracomment>%1: name of a cluster, or address of a node.</extracomment>
+        <translation>无法连接到 %1</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>未比较任何内容</translation>
+    </message>
+    <message>
+        <source>Schemas and web-hooks are not compared.</source>
+        <translation>不比较 Schema 和网络钩子。</translation>
+    </message>
+    <message>
+        <source>Tokens, policies, secrets and rollouts are not compared.</source>
+        <translation>不比较令牌、策略、密钥和灰度发布。</translation>
+    </message>
+    <message>
+        <source>The two applications are equal</source>
+        <translation>两个应用相同</translation>
+    </message>
+    <message>
+        <source>No difference matches the filters</source>
+        <translation>没有符合筛选条件的差异</translation>
+    </message>
+    <message>
+        <source>No differences, but not everything could be compared</source>
+        <translation>没有差异，但部分内容无法比较</translation>
+    </message>
+    <message>
+        <source>Only the hosts differ</source>
+        <translation>只有主机不同</translation>
+    </message>
+    <message>
+        <source>No application matches %1 or %2</source>
+        <extracomment>Both are patterns for names, such as staging-*.</extracomment>
+        <translation>没有与 %1 或 %2 匹配的应用</translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln pair(s) of applications</source>
+        <translation>
+            <numerusform>相同：%Ln 对应用</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each node</source>
+        <translation>
+            <numerusform>相同：每个节点上 %Ln 个资源</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Equal: %Ln resource(s) on each side</source>
+        <translation>
+            <numerusform>相同：每侧 %Ln 个资源</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>按名称筛选</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>应用</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1245,6 +1314,30 @@
         <source>&amp;Application</source>
         <translation>应用(&amp;A)</translation>
     </message>
+    <message>
+        <source>Each pattern must be a valid name with exactly one *.</source>
+        <translation>每个模式都必须是恰好含有一个 * 的有效名称。</translation>
+    </message>
+    <message>
+        <source>The two patterns must differ.</source>
+        <translation>两个模式必须不同。</translation>
+    </message>
+    <message>
+        <source>&amp;Pairs of applications in this cluster</source>
+        <translation>此集群中的成对应用(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Pattern for the left side</source>
+        <translation>左侧的模式</translation>
+    </message>
+    <message>
+        <source>Pattern for the right side</source>
+        <translation>右侧的模式</translation>
+    </message>
+    <message>
+        <source>The * stands for the part of the name that both applications of a pair share.</source>
+        <translation>* 代表一对应用的名称中相同的部分。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Comparisons</name>
@@ -1276,6 +1369,10 @@
     <message>
         <source>Configuration</source>
         <translation>配置</translation>
+    </message>
+    <message>
+        <source>The configuration has an error. To fix it, show the file for all instances.</source>
+        <translation>配置有错误。要修正它，请显示适用于所有实例的文件。</translation>
     </message>
 </context>
 <context>
@@ -1332,6 +1429,10 @@
         <source>Click to choose another connection.</source>
         <translation>点击可选择其他连接。</translation>
     </message>
+    <message>
+        <source>Sign-in needed</source>
+        <translation>需要登录</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionControl</name>
@@ -1369,6 +1470,14 @@
         <source>%1 could not be imported</source>
         <extracomment>%1 is the name of a file.</extracomment>
         <translation>无法导入 %1</translation>
+    </message>
+    <message>
+        <source>Cannot check whether the context file is for this cluster</source>
+        <translation>无法检查上下文文件是否适用于此集群</translation>
+    </message>
+    <message>
+        <source>Your token has expired.</source>
+        <translation>您的令牌已过期。</translation>
     </message>
 </context>
 <context>
@@ -1773,6 +1882,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Needs no approval, but keeps the canary and the rollback.</source>
         <translation>无需批准，但保留金丝雀和回滚。</translation>
     </message>
+    <message>
+        <source>Shows or hides the options of the rollout.</source>
+        <translation>显示或隐藏灰度发布的选项。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::DeliveryModel</name>
@@ -2044,6 +2157,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Now</source>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>现在</translation>
+    </message>
+    <message>
+        <source>Your last edit for “%1” in %2 was not kept</source>
+        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
+        <translation>您在 %2 中对“%1”的最后一次编辑未被保留</translation>
+    </message>
+    <message>
+        <source>It could not become a patch.</source>
+        <translation>它无法转换为补丁。</translation>
+    </message>
+    <message>
+        <source>Copy the text</source>
+        <translation>复制文本</translation>
     </message>
 </context>
 <context>
@@ -2545,6 +2671,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>已选择 %Ln 个网络钩子</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Deliveries</source>
+        <extracomment>Tab: the notifications that were sent to a web-hook.</extracomment>
+        <translation>投递</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HostForm</name>
@@ -2763,7 +2894,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Configuration</source>
-        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: current&quot;.</extracomment>
+        <extracomment>Title of a column: which versions of which applications a host uses, such as &quot;shop: 3f9c2ab&quot;.</extracomment>
         <translation>配置</translation>
     </message>
     <message>
@@ -2785,29 +2916,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Labels</source>
         <extracomment>Title of a column: the labels of a host, such as &quot;canary&quot;.</extracomment>
         <translation>标签</translation>
-    </message>
-    <message>
-        <source>current, refused the change</source>
-        <extracomment>Of a host: it uses the current version of a configuration, and has refused the change of a rollout.</extracomment>
-        <translation>最新，已拒绝更改</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>被拒绝</translation>
-    </message>
-    <message>
-        <source>current</source>
-        <extracomment>Of a host: it uses the current version of a configuration.</extracomment>
-        <translation>最新</translation>
-    </message>
-    <message>
-        <source>old</source>
-        <extracomment>Of a host: it uses an old version of a configuration.</extracomment>
-        <translation>旧版</translation>
-    </message>
-    <message>
-        <source>trying</source>
-        <translation>试用中</translation>
     </message>
     <message>
         <source>Its --verify command did not accept the change.</source>
@@ -2896,6 +3004,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
         <translation>有站点失联：%1</translation>
     </message>
+    <message>
+        <source>%1 (refused %2)</source>
+        <extracomment>About a host. %1: such as &quot;shop: 3f9c2ab&quot;; %2: the name of a later version.</extracomment>
+        <translation>%1（已拒绝 %2）</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2957,10 +3070,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>版本</translation>
     </message>
     <message>
-        <source>Labels</source>
-        <translation>标签</translation>
-    </message>
-    <message>
         <source>Patches</source>
         <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
         <translation>补丁</translation>
@@ -2970,73 +3079,181 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>状态</translation>
     </message>
     <message>
-        <source>health check failing (%1)</source>
-        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
-        <translation>健康检查失败（%1）</translation>
+        <source>Site</source>
+        <extracomment>Title of a column: a data centre, for example.</extracomment>
+        <translation>站点</translation>
     </message>
     <message>
-        <source>not registered, may be restarting</source>
-        <extracomment>State of an instance during a rollout.</extracomment>
-        <translation>未注册，可能正在重启</translation>
+        <source>Since %1</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>自 %1 起</translation>
     </message>
     <message>
-        <source>refused the current version: %1</source>
-        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
-        <translation>拒绝了当前版本：%1</translation>
+        <source>Reason</source>
+        <extracomment>Title of a column: why an instance has its state or its version.</extracomment>
+        <translation>原因</translation>
     </message>
     <message>
-        <source>(not known)</source>
-        <translation>（未知）</translation>
+        <source>waiting</source>
+        <extracomment>State of an instance: it has no configuration yet.</extracomment>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>正在启动</translation>
+    </message>
+    <message>
+        <source>serving</source>
+        <extracomment>State of an instance: it is healthy, and gets requests.</extracomment>
+        <translation>服务中</translation>
+    </message>
+    <message>
+        <source>unhealthy</source>
+        <translation>异常</translation>
+    </message>
+    <message>
+        <source>restarting</source>
+        <translation>正在重启</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>已崩溃</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>silent</source>
+        <extracomment>State of an instance: its heartbeats have stopped.</extracomment>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>token refused</source>
+        <translation>令牌被拒绝</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>stored (%1)</source>
+        <extracomment>These are about the version of a configuration that an instance runs. %1: its name, such as 3f9c2ab.</extracomment>
+        <translation>已保存（%1）</translation>
+    </message>
+    <message>
+        <source>unconfirmed (%1)</source>
+        <translation>未确认（%1）</translation>
+    </message>
+    <message>
+        <source>trying (%1)</source>
+        <translation>试用中（%1）</translation>
+    </message>
+    <message>
+        <source>old (%1)</source>
+        <translation>旧版（%1）</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>The version of an instance that has no configuration.</extracomment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Refused the stored version. %1</source>
+        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
+        <translation>拒绝了已保存的版本。%1</translation>
+    </message>
+    <message>
+        <source>Its file is current, but its program was not restarted or signalled.</source>
+        <translation>其文件是最新的，但其程序未重启，也未收到信号。</translation>
+    </message>
+    <message>
+        <source>Its token may not read the application.</source>
+        <translation>其令牌无权读取该应用。</translation>
     </message>
 </context>
 <context>
     <name>nesoi::InstancesLine</name>
-    <message>
-        <source>Saved version: %1 of %2 instances use it</source>
-        <translation>已保存的版本：%2 个实例中有 %1 个在使用</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln refused</source>
-        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1，%Ln 个已拒绝</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%1, %Ln in a rollout</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
         <translation>
             <numerusform>%1，%Ln 个在灰度发布中</numerusform>
         </translation>
     </message>
     <message>
-        <source>No live instance uses this application.</source>
-        <translation>没有存活的实例使用此应用。</translation>
+        <source>No instance is in service</source>
+        <translation>没有启用中的实例</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>健康状况和运行的版本未知</translation>
     </message>
     <message numerus="yes">
-        <source>0 of %Ln instance(s) healthy</source>
+        <source>%L1 of %Ln instance(s) healthy</source>
         <translation>
-            <numerusform>%Ln 个实例中 0 个正常</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln unhealthy</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1，%Ln 个异常</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %Ln expired</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>
-            <numerusform>%1，%Ln 个已过期</numerusform>
+            <numerusform>%Ln 个实例中 %L1 个正常</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 (your token may not see all unhealthy ones)</source>
-        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
-        <translation>%1（您的令牌可能看不到所有异常实例）</translation>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1（据目前所知）</translation>
+    </message>
+    <message>
+        <source>Stored version on %L1 of %L2</source>
+        <extracomment>%1 and %2: numbers of instances.</extracomment>
+        <translation>%L2 个中 %L1 个使用已保存的版本</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unconfirmed</source>
+        <extracomment>%1: such as &quot;Stored version on 2 of 3&quot;.</extracomment>
+        <translation>
+            <numerusform>%1，%Ln 个未确认</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesTab</name>
+    <message>
+        <source>Instances</source>
+        <extracomment>Title of a tab: the running copies of an application&apos;s program.</extracomment>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Restore Working Version…</source>
+        <translation>恢复正常版本…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
+        <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
+        <translation>轮流进行：%L1 个已完成，%L2 个试用中，%L3 个等待中</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>此节点版本过旧，无法列出实例。请将其升级到 0.5.0 或更高版本。</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>没有已注册的实例。请用以下命令启动：%1</translation>
     </message>
 </context>
 <context>
@@ -3199,17 +3416,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nesoi 控制台</translation>
     </message>
     <message>
-        <source>&amp;Retry now</source>
-        <translation>立即重试(&amp;R)</translation>
-    </message>
-    <message>
         <source>%1 can&apos;t be reached</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>无法连接到 %1</translation>
-    </message>
-    <message>
-        <source>The console keeps trying to connect.</source>
-        <translation>会自动重试。</translation>
     </message>
     <message>
         <source>Connecting to %1…</source>
@@ -3324,21 +3533,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::MemberModel</name>
     <message>
-        <source>leader, connected</source>
-        <extracomment>Of a member: it is the leader of the cluster, and the console is connected to it.</extracomment>
-        <translation>领导者，已连接</translation>
-    </message>
-    <message>
-        <source>leader</source>
-        <extracomment>Of a member: it is the leader of the cluster.</extracomment>
-        <translation>领导者</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <extracomment>Of a member: the console is connected to it.</extracomment>
-        <translation>已连接</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <extracomment>A number of milliseconds.</extracomment>
         <translation>%1 毫秒</translation>
@@ -3354,7 +3548,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Role</source>
-        <extracomment>Title of a column: whether a member is the leader, and whether the console is connected to it.</extracomment>
+        <extracomment>Title of a column: whether a member is the leader or a voter, and whether the console is connected to it.</extracomment>
         <translation>角色</translation>
     </message>
     <message>
@@ -3387,14 +3581,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>内存</translation>
     </message>
     <message>
-        <source>Data size</source>
-        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
-        <translation>数据大小</translation>
+        <source>unknown</source>
+        <extracomment>Of the memory or the number of resources of a member.</extracomment>
+        <translation>未知</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <extracomment>Of the memory or the data size of a member.</extracomment>
-        <translation>未知</translation>
+        <source>Resources</source>
+        <extracomment>Title of a column: how many resources a member stores.</extracomment>
+        <translation>资源</translation>
+    </message>
+    <message>
+        <source>Applications, schemas, web-hooks, hosts, and the marks of hosts that are out of service.</source>
+        <translation>应用、Schema、网络钩子、主机，以及已停用主机的标记。</translation>
     </message>
 </context>
 <context>
@@ -3506,6 +3704,29 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
         <translation>%1 秒前</translation>
     </message>
+    <message>
+        <source>voter</source>
+        <extracomment>Mark of a node that counts towards the majority</extracomment>
+        <translation>投票节点</translation>
+    </message>
+    <message>
+        <source>outgoing voter</source>
+        <extracomment>Mark of a node that counts towards the majority until the change of the voters is complete</extracomment>
+        <translation>即将卸任的投票节点</translation>
+    </message>
+    <message>
+        <source>The last change of the voters is not complete. Keep the former voters running.</source>
+        <translation>投票节点的上次变更尚未完成。请保持原投票节点继续运行。</translation>
+    </message>
+    <message>
+        <source>No voters are declared, so all nodes that have not left count towards the majority.</source>
+        <translation>未声明投票节点，因此所有未离开的节点都计入多数。</translation>
+    </message>
+    <message>
+        <source>Live voters: %L1 of %L2. A majority needs %L3.</source>
+        <extracomment>%1 to %3 are numbers of nodes.</extracomment>
+        <translation>存活的投票节点：%L2 个中的 %L1 个。达到多数需要 %L3 个。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3554,14 +3775,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>拓扑图</translation>
     </message>
     <message>
-        <source>Cluster plots</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>集群图表</translation>
+        <source>Co&amp;mpare With This Node</source>
+        <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
+        <translation>与此节点比较(&amp;M)</translation>
     </message>
     <message>
-        <source>Node plots</source>
-        <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>节点图表</translation>
+        <source>Plots</source>
+        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
+        <translation>图表</translation>
     </message>
 </context>
 <context>
@@ -3721,6 +3942,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>failed (5xx)</source>
         <translation>失败 (5xx)</translation>
     </message>
+    <message>
+        <source>Writes per second in the whole cluster</source>
+        <extracomment>Title of a plot, with the unit.</extracomment>
+        <translation>整个集群的每秒写入次数</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OfflineNotice</name>
@@ -3756,6 +3982,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Sign In…</source>
         <translation>登录…</translation>
+    </message>
+    <message>
+        <source>This is the last known state. Sign in to continue. Your unsent changes are kept.</source>
+        <translation>这是最后已知的状态。请登录以继续。未发送的更改会保留。</translation>
     </message>
 </context>
 <context>
@@ -3858,6 +4088,55 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The warning could not be acknowledged</source>
         <translation>无法确认该警告</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchBar</name>
+    <message>
+        <source>Overridden for %1</source>
+        <translation>已针对 %1 覆盖</translation>
+    </message>
+    <message>
+        <source>All instances</source>
+        <translation>所有实例</translation>
+    </message>
+    <message>
+        <source>Show for</source>
+        <extracomment>Before a list with &quot;All instances&quot;, labels and instances. It chooses whose configuration file is shown.</extracomment>
+        <translation>显示对象</translation>
+    </message>
+    <message>
+        <source>A patch keeps only your values, not your comments, order or layout.</source>
+        <translation>补丁只保留您的值，不保留注释、顺序和布局。</translation>
+    </message>
+    <message>
+        <source>This instance gets this file. To edit it, choose a label or all instances.</source>
+        <translation>此实例会获得此文件。要编辑它，请选择一个标签或所有实例。</translation>
+    </message>
+    <message>
+        <source>Values that you change here become the patch for “%1”.</source>
+        <extracomment>%1: a label of instances, or the name of a host.</extracomment>
+        <translation>您在此更改的值将成为“%1”的补丁。</translation>
+    </message>
+    <message>
+        <source>Patches override the marked lines.</source>
+        <translation>补丁会覆盖标记的行。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PatchEdit</name>
+    <message>
+        <source>The file has a syntax error.</source>
+        <translation>文件有语法错误。</translation>
+    </message>
+    <message>
+        <source>A patch needs a file with keys at its top level.</source>
+        <translation>补丁要求文件的顶层含有键。</translation>
+    </message>
+    <message>
+        <source>A patch cannot hold this change of “%1”. It cannot set null, and changes only the first document of a file. Make the change for all instances.</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. Do not translate &quot;null&quot;.</extracomment>
+        <translation>补丁无法容纳对“%1”的此项更改。补丁不能设置 null，且只更改文件的第一个文档。请针对所有实例进行此更改。</translation>
     </message>
 </context>
 <context>
@@ -4184,8 +4463,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>异常实例会在更改保存后收到它，无法在灰度发布中试用。</translation>
     </message>
     <message>
-        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
-        <translation>此更改基于已被实例拒绝的版本。除非它修复了原因，否则同样会失败。可通过“状态”选项卡回到正常工作的版本。</translation>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Instances” leads back to the version that works.</source>
+        <translation>此更改基于已被实例拒绝的版本。除非它修复了原因，否则同样会失败。可通过“实例”选项卡回到正常工作的版本。</translation>
     </message>
 </context>
 <context>
@@ -4567,10 +4846,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>还没有策略</translation>
     </message>
     <message>
-        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
-        <translation>策略用于保护应用：每次更改都需要灰度发布，还可以要求批准。</translation>
-    </message>
-    <message>
         <source>If several policies cover an application or a service, only the most specific one applies.</source>
         <translation>多个策略覆盖同一应用或服务时，仅最具体的策略生效。</translation>
     </message>
@@ -4581,6 +4856,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Requires</source>
         <translation>要求</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals. For services, it sets a floor and a restart budget.</source>
+        <translation>策略用于保护应用：每次更改都需要灰度发布，还可以要求批准。对于服务，它设定下限和重启预算。</translation>
     </message>
 </context>
 <context>
@@ -4689,6 +4968,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Restart budget</source>
         <translation>重启预算</translation>
     </message>
+    <message>
+        <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
+        <translation>一个服务中可同时为新版本重启或重新加载的实例数：一个数字，或 25% 这样的百分比。其余实例排队等待。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyLock</name>
+    <message>
+        <source>Protected</source>
+        <extracomment>Beside the name of an application that a policy covers.</extracomment>
+        <translation>受保护</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4788,13 +5079,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 将不能再紧急更改 %2。</translation>
     </message>
     <message>
-        <source>Simultaneous restarts are limited to %1.</source>
+        <source>The restart budget is %1.</source>
         <extracomment>%1: a number of instances or a percentage.</extracomment>
-        <translation>同时重启的实例最多为 %1。</translation>
+        <translation>重启预算为 %1。</translation>
     </message>
     <message>
-        <source>Restart budget</source>
-        <translation>重启预算</translation>
+        <source>Budget %1</source>
+        <extracomment>What a policy requires, in very few words. The restart budget is a number of instances or a percentage.</extracomment>
+        <translation>预算 %1</translation>
+    </message>
+    <message>
+        <source>%1% floor, budget %2</source>
+        <translation>下限 %1%，预算 %2</translation>
     </message>
 </context>
 <context>
@@ -5500,6 +5796,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
         <translation>请修正“%1”字段。%2</translation>
     </message>
+    <message>
+        <source>Add Wave</source>
+        <extracomment>Button: opens a list of labels. The chosen one becomes the next wave of a rollout.</extracomment>
+        <translation>添加波次</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>%1: title of a field. %2: its value.</extracomment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>No running instance is known in these waves: %1</source>
+        <extracomment>%1: one or more labels.</extracomment>
+        <translation>这些波次中没有已知的运行中实例：%1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -5646,11 +5957,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>正在灰度发布第 %1 批，共 %2 批</translation>
     </message>
     <message>
-        <source>In this step: %1. Bake time: %2.</source>
-        <extracomment>%1: names of hosts; %2: a duration, such as &quot;30 s&quot;.</extracomment>
-        <translation>本批：%1。观察时间：%2。</translation>
-    </message>
-    <message>
         <source>Being promoted</source>
         <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
         <translation>正在全量发布</translation>
@@ -5682,10 +5988,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>应用的另一处更改结束了此次灰度发布。</translation>
     </message>
     <message>
-        <source>Reading the rollout…</source>
-        <translation>正在读取灰度发布…</translation>
-    </message>
-    <message>
         <source>This node is too old for rollouts and schemas</source>
         <translation>此节点版本过旧，不支持灰度发布和 Schema</translation>
     </message>
@@ -5702,14 +6004,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>您的令牌无权读取它。</translation>
     </message>
     <message>
-        <source>No rollout yet</source>
-        <translation>还没有灰度发布</translation>
-    </message>
-    <message>
-        <source>To try a change on a few instances first, edit the configuration and choose “Roll Out…” instead of “Save…”.</source>
-        <translation>要先在少数实例上试用更改，请编辑配置，然后选择“灰度发布…”而不是“保存…”。</translation>
-    </message>
-    <message>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>由 %1 于 %2 发起。</translation>
@@ -5717,11 +6011,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Reason: %1</source>
         <translation>原因：%1</translation>
-    </message>
-    <message>
-        <source>Rollout</source>
-        <extracomment>Title of a tab: giving a change to the instances of an application, step by step.</extracomment>
-        <translation>灰度发布</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -5756,18 +6045,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show</source>
         <translation>显示</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>Before</source>
-        <translation>之前</translation>
-    </message>
-    <message>
-        <source>With the rollout</source>
-        <translation>灰度发布后</translation>
     </message>
     <message>
         <source>Save or discard your edits first.</source>
@@ -5869,16 +6146,40 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>失联站点：%1</translation>
     </message>
-    <message>
-        <source>The application has changed since. The tab “Status” shows its latest change.</source>
-        <translation>此后应用已被更改。“状态”选项卡显示最新的更改。</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
     <message>
         <source>Showing this rollout requires a newer release of the console.</source>
         <translation>需要更新版本的控制台。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RunningDiff</name>
+    <message>
+        <source>Before</source>
+        <translation>之前</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>With the rollout</source>
+        <translation>灰度发布后</translation>
+    </message>
+    <message>
+        <source>Works (%1)</source>
+        <extracomment>Titles of two versions of a configuration. %1: the name of the version, such as 3f9c2ab.</extracomment>
+        <translation>正常工作（%1）</translation>
+    </message>
+    <message>
+        <source>Running (%1)</source>
+        <translation>运行中（%1）</translation>
+    </message>
+    <message>
+        <source>Stored (%1)</source>
+        <translation>已保存（%1）</translation>
     </message>
 </context>
 <context>
@@ -6139,6 +6440,32 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>To use this secret, write %1 in a configuration.</source>
         <translation>要使用此密钥，请在配置中写入 %1。</translation>
     </message>
+    <message>
+        <source>its programs may still use this version</source>
+        <translation>其程序可能仍在使用此版本</translation>
+    </message>
+    <message>
+        <source>its instances may fall back to this version</source>
+        <translation>其实例可能回退到此版本</translation>
+    </message>
+    <message>
+        <source>its instances still use this version</source>
+        <translation>其实例仍在使用此版本</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) still use this version</source>
+        <translation>
+            <numerusform>%Ln 个实例仍在使用此版本</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stored, but another version is still needed</source>
+        <translation>已保存，但仍需要另一个版本</translation>
+    </message>
+    <message>
+        <source>stored; what runs is unknown</source>
+        <translation>已保存；运行的版本未知</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SecretField</name>
@@ -6255,18 +6582,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>灰度发布密钥 %2 的版本 %1</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::SeriesLegend</name>
-    <message>
-        <source>Show all</source>
-        <extracomment>Button next to a plot, if some of its lines are hidden</extracomment>
-        <translation>显示全部</translation>
-    </message>
-    <message>
-        <source>Lines of the plots</source>
-        <translation>图中的曲线</translation>
     </message>
 </context>
 <context>
@@ -6514,6 +6829,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Put Back in Service…</source>
         <translation>恢复启用…</translation>
     </message>
+    <message>
+        <source>Show Form</source>
+        <translation>显示表单</translation>
+    </message>
+    <message>
+        <source>Hide Form</source>
+        <translation>隐藏表单</translation>
+    </message>
+    <message>
+        <source>An instance of “nesoi run” has registered this host, and reverts your edits.</source>
+        <translation>此主机由“nesoi run”的一个实例注册，该实例会还原您的编辑。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ShortcutsDialog</name>
@@ -6592,17 +6919,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1，%2，需要注意</translation>
     </message>
-    <message>
-        <source>%1, %2</source>
-        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
-        <translation>%1，%2</translation>
-    </message>
     <message numerus="yes">
         <source>%1, %Ln change(s) waiting for approval</source>
         <extracomment>%1 is the name of a page.</extracomment>
         <translation>
             <numerusform>%1，%Ln 项更改等待批准</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1, %2, critical</source>
+        <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
+        <translation>%1，%2，严重</translation>
     </message>
 </context>
 <context>
@@ -6669,6 +6996,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
         <translation>集群不接受您的账户。请让管理员创建信任颁发者 %1 且受众为 %2 的令牌。</translation>
     </message>
+    <message>
+        <source>Your token has expired. Enter another one.</source>
+        <translation>您的令牌已过期。请输入其他令牌。</translation>
+    </message>
+    <message>
+        <source>&amp;Import a Context File…</source>
+        <translation>导入上下文文件(&amp;I)…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusList</name>
@@ -6692,6 +7027,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Acknowledge</source>
         <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
         <translation>确认</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <extracomment>When a problem began. %1: a date and a time, or a text such as &quot;2 min ago&quot;.</extracomment>
+        <translation>%1 或更早</translation>
     </message>
 </context>
 <context>
@@ -6726,12 +7066,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restart their programs, or delete the hosts that are gone for good.</source>
         <translation>请重启它们的程序，或删除不再存在的主机。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln delivery attempt(s) failed.</source>
-        <translation>
-            <numerusform>%Ln 次投递尝试失败。</numerusform>
-        </translation>
     </message>
     <message>
         <source>See its deliveries for the cause, and check the receiver.</source>
@@ -7240,44 +7574,27 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
         <translation>请重新吊销、轮换或销毁它们，然后确认此警告。</translation>
     </message>
-</context>
-<context>
-    <name>nesoi::StatusView</name>
     <message>
-        <source>Instances</source>
-        <translation>实例</translation>
+        <source>Undo the deletion of %1, or stop these instances.</source>
+        <translation>请撤销对 %1 的删除，或停止这些实例。</translation>
     </message>
     <message>
-        <source>Status</source>
-        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
-        <translation>状态</translation>
+        <source>Create %1, or correct --app of these instances.</source>
+        <translation>请创建 %1，或更正这些实例的 --app。</translation>
     </message>
     <message>
-        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
-        <translation>此处可能缺少异常实例。请将所有节点升级到 0.4.0 或更高版本。</translation>
-    </message>
-    <message>
-        <source>Reading hosts…</source>
-        <translation>正在读取主机…</translation>
-    </message>
-    <message>
-        <source>No instance is registered. Start one with: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>没有已注册的实例。请用以下命令启动：%1</translation>
+        <source>See the logs of these instances to find out why they wait for %1.</source>
+        <translation>请查看这些实例的日志，了解它们为何在等待 %1。</translation>
     </message>
     <message numerus="yes">
-        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <source>%Ln delivery attempt(s) to a web-hook failed.</source>
         <translation>
-            <numerusform>此版本运行在 %Ln 个异常实例上。</numerusform>
+            <numerusform>向网络钩子的 %Ln 次投递尝试失败。</numerusform>
         </translation>
     </message>
     <message>
-        <source>Undo…</source>
-        <translation>撤销…</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>恢复…</translation>
+        <source>The health of its instances is unknown, because this node is too old.</source>
+        <translation>此节点版本过旧，因此其实例的健康状况未知。</translation>
     </message>
 </context>
 <context>
@@ -7368,40 +7685,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
         <translation>未知</translation>
     </message>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <extracomment>At the end of a list of values that is too long</extracomment>
-        <translation>
-            <numerusform>以及另外 %Ln 个</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
-    <name>nesoi::TimePlots</name>
+    <name>nesoi::TimelineView</name>
     <message>
-        <source>%1: almost certainly dead</source>
-        <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
-        <translation>%1：几乎可以肯定已失效</translation>
+        <source>Undo…</source>
+        <translation>撤销…</translation>
     </message>
     <message>
-        <source>Writes per second</source>
-        <extracomment>Title of a plot, with the unit: writes in the whole cluster</extracomment>
-        <translation>每秒写入次数</translation>
-    </message>
-    <message>
-        <source>over %1: lagging</source>
-        <extracomment>Next to a line in the plot of comparisons; %1 is 60</extracomment>
-        <translation>超过 %1：落后</translation>
-    </message>
-    <message>
-        <source>Seconds since the last comparison</source>
-        <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
-        <translation>距最近一次比较的秒数</translation>
-    </message>
-    <message>
-        <source>Suspicion of failure (phi)</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>故障可疑度（phi）</translation>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
     </message>
 </context>
 <context>
@@ -7587,6 +7880,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Rotate</source>
         <translation>轮换</translation>
     </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::UnsavedGuard</name>
@@ -7752,7 +8049,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>rollout rejected</source>
-        <translation>灰度发布被拒绝</translation>
+        <translation>灰度发布被驳回</translation>
     </message>
     <message>
         <source>rollout not started</source>
@@ -7814,6 +8111,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>Title of a column: the short name of a version of a resource, such as 3f9c2ab.</extracomment>
         <translation>版本</translation>
     </message>
+    <message>
+        <source>secret %1</source>
+        <extracomment>Among the keys that a change has changed. %1: name of a secret.</extracomment>
+        <translation>密钥 %1</translation>
+    </message>
+    <message>
+        <source>put back in service</source>
+        <extracomment>What happened to a host.</extracomment>
+        <translation>已恢复启用</translation>
+    </message>
+    <message>
+        <source>taken out of service</source>
+        <translation>已停用</translation>
+    </message>
+    <message>
+        <source>Proposed by %1</source>
+        <extracomment>%1: name of a user.</extracomment>
+        <translation>由 %1 提议</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::WelcomePage</name>
@@ -7831,7 +8147,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;Connect</source>
-        <extracomment>Button: connects to a cluster.</extracomment>
         <translation>连接(&amp;C)</translation>
     </message>
     <message>
@@ -7848,10 +8163,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>还没有集群？</translation>
     </message>
     <message>
-        <source>To start three nodes on this machine, run this command in Nesoi&apos;s source folder. Then connect to the address above.</source>
-        <translation>在 Nesoi 源代码文件夹中用此命令在本机启动三个节点，然后连接到上面的地址。</translation>
-    </message>
-    <message>
         <source>Command that starts a cluster</source>
         <translation>启动集群的命令</translation>
     </message>
@@ -7864,6 +8175,20 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Import a context file…</source>
         <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
         <translation>导入上下文文件(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>The console keeps trying to connect.</source>
+        <translation>会自动重试。</translation>
+    </message>
+    <message>
+        <source>&amp;Retry now</source>
+        <extracomment>Button: connects to a cluster.</extracomment>
+        <translation>立即重试(&amp;R)</translation>
+    </message>
+    <message>
+        <source>To start a node on this computer, run this command. Then connect to 127.0.0.1:%1.</source>
+        <extracomment>%1 is a port.</extracomment>
+        <translation>要在此计算机上启动一个节点，请运行此命令，然后连接到 127.0.0.1:%1。</translation>
     </message>
 </context>
 <context>
@@ -7959,6 +8284,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Import a Context File…</source>
         <translation>导入上下文文件…</translation>
+    </message>
+    <message>
+        <source>Undo Last Cha&amp;nge…</source>
+        <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
+        <translation>撤销上次更改(&amp;Z)…</translation>
     </message>
 </context>
 </TS>
