@@ -8398,9 +8398,9 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Import a Context File…</translation>
     </message>
     <message>
-        <source>Undo Last Cha&amp;nge…</source>
+        <source>Undo La&amp;st Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
-        <translation>Undo Last Cha&amp;nge…</translation>
+        <translation>Undo La&amp;st Change…</translation>
     </message>
 </context>
 </TS>

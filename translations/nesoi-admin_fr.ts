@@ -8398,7 +8398,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Importer un fichier de contexte…</translation>
     </message>
     <message>
-        <source>Undo Last Cha&amp;nge…</source>
+        <source>Undo La&amp;st Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>Annuler &amp;la dernière modification…</translation>
     </message>

@@ -6,6 +6,7 @@
 #include "consolefixture.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
+#include "editing/form/resourceform.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/mergedialog.h"
@@ -197,6 +198,7 @@ void MaskedEditorsTest::formsMaskPasswordsAndFitASmallScreen()
     for (const QByteArray path : {"/srv/shop/web1", "/app/shop/web-hooks/ci"}) {
         QVERIFY(f.open(path));
         auto *field = f.editor().findChild<QLineEdit *>(path.startsWith("/srv") ? u"memberValue"_s : u"endpoint"_s);
+        f.editor().showTab(f.editor().findChild<ResourceForm *>()); // A web-hook opens with its deliveries.
         QTRY_COMPARE(field->text().toUtf8(), url);
         QTest::keyClicks(field, u"&a=1"_s);
         QVERIFY(!field->displayText().contains("HIDE"_L1) && !showsSecret(f.editor()));

@@ -39,9 +39,13 @@ TimelineView::TimelineView(PageContext &context, ResourceEditor &editor, QWidget
     QLayout *origin = boxRow(8, {{boxColumn(0, {m_author, m_failure}), 1}, m_goBack});
     boxColumn(4, {{m_list, 2}, m_gaps, origin, {m_difference, 3}}, this);
     connect(&editor, &ResourceEditor::pathChanged, this, [this, &editor] {
+        m_hasUserChosen = false;
         if (editor.path())
             m_list->setPath(editor.path()->text());
     });
+    onEvents(*this, {QEvent::Show}, [this] { m_hasUserChosen = false; });
+    onEvents(*m_list, {QEvent::KeyPress}, [this] { m_hasUserChosen = true; });
+    connect(m_list, &VersionList::pressed, this, [this] { m_hasUserChosen = true; });
     connect(m_list, &VersionList::summaryChanged, this, [this] {
         const bool isWhole = m_list->isComplete() && m_list->caveats().isEmpty();
         m_gaps->showText(isWhole && m_list->rows().rowCount() > 0 ? QString() : m_list->summary());
@@ -63,11 +67,8 @@ bool TimelineView::isStored(const ShownVersion &change) const
 /// The selection follows new rows, unless the user has moved it.
 void TimelineView::selectNewest()
 {
-    const QList<ShownVersion> selected = m_list->selectedVersions();
-    if (m_list->rows().rowCount() == 0 || (!selected.isEmpty() && selected.first().etag != m_newest))
-        return;
-    m_newest = m_list->version(0).etag;
-    m_list->setCurrentIndex(m_list->rows().index(0, 0));
+    if (m_list->rows().rowCount() > 0 && !m_hasUserChosen)
+        m_list->setCurrentIndex(m_list->rows().index(0, 0));
 }
 
 void TimelineView::showDifference()
@@ -107,6 +108,7 @@ void TimelineView::goBack()
     // A policy makes this a rollout, which unhealthy instances cannot try.
     if (const AttentionEntry *worst = status.worstOf(change.path.text()))
         plan.delivery.allowsUntested |= worst->isOutage();
+    plan.changed = [this] { m_hasUserChosen = false; };
     plan.schemas = m_difference->schemas();
     review(PlanTarget::of(m_context), std::move(plan), *this);
 }

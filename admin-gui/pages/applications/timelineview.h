@@ -34,7 +34,7 @@ private:
     [[nodiscard]] bool isStored(const ShownVersion &change) const;
 
     PageContext &m_context;
-    QByteArray m_newest; ///< The ETag of the row that selectNewest() has chosen.
+    bool m_hasUserChosen = false;
     VersionList *m_list;
     Label *m_gaps; ///< Says what the list lacks.
     Label *m_author;

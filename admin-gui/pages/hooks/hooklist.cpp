@@ -70,7 +70,8 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
         const bool isNarrow = view().width() < 540; // The details beside the list have these values, too.
         for (const int column : {HookModel::Endpoint, HookModel::LastDelivery})
             view().setColumnHidden(column, isNarrow);
-        header.setSectionResizeMode(HookModel::Name, isNarrow ? QHeaderView::Stretch : QHeaderView::Interactive);
+        for (const int column : {HookModel::Subject, HookModel::Name})
+            header.setSectionResizeMode(column, isNarrow ? QHeaderView::Stretch : QHeaderView::Interactive);
     });
     createFilterButtons();
 
