@@ -8398,7 +8398,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Kontextdatei importieren…</translation>
     </message>
     <message>
-        <source>Undo La&amp;st Change…</source>
+        <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>Letzte Ä&amp;nderung rückgängig…</translation>
     </message>

@@ -8398,9 +8398,9 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Import a Context File…</translation>
     </message>
     <message>
-        <source>Undo La&amp;st Change…</source>
+        <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
-        <translation>Undo La&amp;st Change…</translation>
+        <translation>Undo Last Change…</translation>
     </message>
 </context>
 </TS>

@@ -8286,7 +8286,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>コンテキストファイルをインポート…</translation>
     </message>
     <message>
-        <source>Undo La&amp;st Change…</source>
+        <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>最後の変更を元に戻す(&amp;Z)…</translation>
     </message>

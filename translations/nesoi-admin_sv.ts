@@ -8398,7 +8398,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Importera en kontextfil…</translation>
     </message>
     <message>
-        <source>Undo La&amp;st Change…</source>
+        <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>Ångra senaste &amp;ändringen…</translation>
     </message>

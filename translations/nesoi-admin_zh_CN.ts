@@ -8286,7 +8286,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>导入上下文文件…</translation>
     </message>
     <message>
-        <source>Undo La&amp;st Change…</source>
+        <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>撤销上次更改(&amp;Z)…</translation>
     </message>

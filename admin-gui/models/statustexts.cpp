@@ -202,7 +202,9 @@ std::optional<StatusTexts::Description> StatusTexts::describeInstances(const Att
     if (entry.type == StatusType::VersionRefused)
         return {
             {tr("%1 of %Ln instance(s) refused the current version.", nullptr, instances).arg(details.number(u"count")),
-             tr("Correct the configuration, or undo the change."), tr("refused")}};
+             entry.details.contains(u"suspected") ? tr("The version had been healthy, so it gets a second trial.")
+                                                  : tr("Correct the configuration, or undo the change."),
+             tr("refused")}};
     if (entry.type == StatusType::VersionOutdated)
         return {
             {tr("An outdated version runs on %1 of %Ln instance(s).", nullptr, instances).arg(details.number(u"count")),

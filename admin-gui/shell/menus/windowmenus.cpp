@@ -38,7 +38,7 @@ WindowMenus::WindowMenus(QMenuBar &bar, Appearance &appearance, LanguageSwitch &
     m_edit->addSeparator();
     //: Undoes the last change that the user has sent to the cluster.
     m_undo
-        = add(*m_edit, "undoLastChange", QT_TR_NOOP("Undo La&st Change…"), &WindowMenus::undoChosen, {u"Ctrl+Alt+Z"_s});
+        = add(*m_edit, "undoLastChange", QT_TR_NOOP("Undo Last Change…"), &WindowMenus::undoChosen, {u"Ctrl+Alt+Z"_s});
     setCanUndo(false);
     fillFileMenu();
     fillViewMenu(appearance, languageSwitch);
