@@ -7700,6 +7700,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The health of its instances is unknown, because this node is too old.</source>
         <translation>Der Zustand der Instanzen ist unbekannt, weil dieser Knoten zu alt ist.</translation>
     </message>
+    <message>
+        <source>The version had been healthy, so it gets a second trial.</source>
+        <translation>Die Version lief zuvor fehlerfrei und bekommt daher einen zweiten Versuch.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

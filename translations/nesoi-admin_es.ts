@@ -7700,6 +7700,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The health of its instances is unknown, because this node is too old.</source>
         <translation>Se desconoce el estado de sus instancias porque este nodo es demasiado antiguo.</translation>
     </message>
+    <message>
+        <source>The version had been healthy, so it gets a second trial.</source>
+        <translation>La versión había funcionado bien, así que recibe un segundo intento.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7700,6 +7700,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The health of its instances is unknown, because this node is too old.</source>
         <translation>La santé de ses instances est inconnue, car ce nœud est trop ancien.</translation>
     </message>
+    <message>
+        <source>The version had been healthy, so it gets a second trial.</source>
+        <translation>La version fonctionnait bien, elle a donc droit à un second essai.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7596,6 +7596,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The health of its instances is unknown, because this node is too old.</source>
         <translation>このノードは古いため、インスタンスの正常性は不明です。</translation>
     </message>
+    <message>
+        <source>The version had been healthy, so it gets a second trial.</source>
+        <translation>このバージョンは正常に動作していたため、もう一度試されます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

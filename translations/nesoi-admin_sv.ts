@@ -7700,6 +7700,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The health of its instances is unknown, because this node is too old.</source>
         <translation>Instansernas hälsa är okänd, eftersom den här noden är för gammal.</translation>
     </message>
+    <message>
+        <source>The version had been healthy, so it gets a second trial.</source>
+        <translation>Versionen hade fungerat, så den får ett andra försök.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7596,6 +7596,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The health of its instances is unknown, because this node is too old.</source>
         <translation>此节点版本过旧，因此其实例的健康状况未知。</translation>
     </message>
+    <message>
+        <source>The version had been healthy, so it gets a second trial.</source>
+        <translation>该版本此前运行正常，因此会再试一次。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>
