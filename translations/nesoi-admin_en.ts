@@ -7702,7 +7702,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>The version had been healthy, so it gets a second trial.</source>
-        <translation type="unfinished"></translation>
+        <translation>The version had been healthy, so it gets a second trial.</translation>
     </message>
 </context>
 <context>
