@@ -3795,14 +3795,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>A&amp;dresse kopieren</translation>
     </message>
     <message>
-        <source>Recent measurements of the nodes</source>
-        <translation>Zustand der Knoten im Zeitverlauf</translation>
-    </message>
-    <message>
-        <source>Choose a node on the map or in the table.</source>
-        <translation>Wählen Sie einen Knoten auf der Karte oder in der Tabelle.</translation>
-    </message>
-    <message>
         <source>&amp;Remove from Cluster…</source>
         <translation>Aus dem Cluster ent&amp;fernen…</translation>
     </message>
@@ -3820,11 +3812,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>&amp;Mit diesem Knoten vergleichen</translation>
-    </message>
-    <message>
-        <source>Plots</source>
-        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
-        <translation>Diagramme</translation>
     </message>
 </context>
 <context>
@@ -3953,43 +3940,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>Ein Name besteht aus den Buchstaben A bis Z und a bis z, Ziffern, „.“, „_“ und „-“ und ist weder „.“ noch „..“.</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::NodePlots</name>
-    <message>
-        <source>Memory in MB</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>Speicher in MB</translation>
-    </message>
-    <message>
-        <source>Data file in MB</source>
-        <extracomment>Title of a plot, with the unit: the size of the file in which a node stores everything.</extracomment>
-        <translation>Datendatei in MB</translation>
-    </message>
-    <message>
-        <source>Requests per second</source>
-        <extracomment>Title of a plot: all requests of clients, and the failed ones.</extracomment>
-        <translation>Anfragen pro Sekunde</translation>
-    </message>
-    <message>
-        <source>Changes from other nodes per second</source>
-        <extracomment>Title of a plot: how many changes a node receives from others.</extracomment>
-        <translation>Änderungen von anderen Knoten pro Sekunde</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <extracomment>Names of two lines in a plot of requests per second.</extracomment>
-        <translation>alle</translation>
-    </message>
-    <message>
-        <source>failed (5xx)</source>
-        <translation>fehlgeschlagen (5xx)</translation>
-    </message>
-    <message>
-        <source>Writes per second in the whole cluster</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>Schreibvorgänge pro Sekunde im ganzen Cluster</translation>
     </message>
 </context>
 <context>

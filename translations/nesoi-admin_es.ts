@@ -3795,14 +3795,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Copi&amp;ar la dirección</translation>
     </message>
     <message>
-        <source>Recent measurements of the nodes</source>
-        <translation>Evolución de los nodos</translation>
-    </message>
-    <message>
-        <source>Choose a node on the map or in the table.</source>
-        <translation>Elija un nodo en el mapa o en la tabla.</translation>
-    </message>
-    <message>
         <source>&amp;Remove from Cluster…</source>
         <translation>&amp;Quitar del clúster…</translation>
     </message>
@@ -3820,11 +3812,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>Co&amp;mparar con este nodo</translation>
-    </message>
-    <message>
-        <source>Plots</source>
-        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
-        <translation>Gráficos</translation>
     </message>
 </context>
 <context>
@@ -3953,43 +3940,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>Un nombre consta de las letras A a Z y a a z, dígitos, «.», «_» y «-», y no puede ser «.» ni «..».</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::NodePlots</name>
-    <message>
-        <source>Memory in MB</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>Memoria en MB</translation>
-    </message>
-    <message>
-        <source>Data file in MB</source>
-        <extracomment>Title of a plot, with the unit: the size of the file in which a node stores everything.</extracomment>
-        <translation>Archivo de datos en MB</translation>
-    </message>
-    <message>
-        <source>Requests per second</source>
-        <extracomment>Title of a plot: all requests of clients, and the failed ones.</extracomment>
-        <translation>Peticiones por segundo</translation>
-    </message>
-    <message>
-        <source>Changes from other nodes per second</source>
-        <extracomment>Title of a plot: how many changes a node receives from others.</extracomment>
-        <translation>Cambios de otros nodos por segundo</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <extracomment>Names of two lines in a plot of requests per second.</extracomment>
-        <translation>todas</translation>
-    </message>
-    <message>
-        <source>failed (5xx)</source>
-        <translation>fallidas (5xx)</translation>
-    </message>
-    <message>
-        <source>Writes per second in the whole cluster</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>Escrituras por segundo en todo el clúster</translation>
     </message>
 </context>
 <context>

@@ -3795,14 +3795,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Copier l’a&amp;dresse</translation>
     </message>
     <message>
-        <source>Recent measurements of the nodes</source>
-        <translation>Comment se portent les nœuds au fil du temps</translation>
-    </message>
-    <message>
-        <source>Choose a node on the map or in the table.</source>
-        <translation>Choisissez un nœud sur la carte ou dans le tableau.</translation>
-    </message>
-    <message>
         <source>&amp;Remove from Cluster…</source>
         <translation>&amp;Retirer du cluster…</translation>
     </message>
@@ -3820,11 +3812,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>Co&amp;mparer à ce nœud</translation>
-    </message>
-    <message>
-        <source>Plots</source>
-        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
-        <translation>Courbes</translation>
     </message>
 </context>
 <context>
@@ -3953,43 +3940,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>Un nom se compose des lettres A à Z et a à z, de chiffres, de «&#xa0;.&#xa0;», «&#xa0;_&#xa0;» et «&#xa0;-&#xa0;», et n’est ni «&#xa0;.&#xa0;» ni «&#xa0;..&#xa0;».</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::NodePlots</name>
-    <message>
-        <source>Memory in MB</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>Mémoire en Mo</translation>
-    </message>
-    <message>
-        <source>Data file in MB</source>
-        <extracomment>Title of a plot, with the unit: the size of the file in which a node stores everything.</extracomment>
-        <translation>Fichier de données en Mo</translation>
-    </message>
-    <message>
-        <source>Requests per second</source>
-        <extracomment>Title of a plot: all requests of clients, and the failed ones.</extracomment>
-        <translation>Requêtes par seconde</translation>
-    </message>
-    <message>
-        <source>Changes from other nodes per second</source>
-        <extracomment>Title of a plot: how many changes a node receives from others.</extracomment>
-        <translation>Modifications d’autres nœuds par seconde</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <extracomment>Names of two lines in a plot of requests per second.</extracomment>
-        <translation>toutes</translation>
-    </message>
-    <message>
-        <source>failed (5xx)</source>
-        <translation>en échec (5xx)</translation>
-    </message>
-    <message>
-        <source>Writes per second in the whole cluster</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>Écritures par seconde dans tout le cluster</translation>
     </message>
 </context>
 <context>

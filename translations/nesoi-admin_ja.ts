@@ -3753,14 +3753,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>アドレスをコピー(&amp;D)</translation>
     </message>
     <message>
-        <source>Recent measurements of the nodes</source>
-        <translation>ノードの状態の推移</translation>
-    </message>
-    <message>
-        <source>Choose a node on the map or in the table.</source>
-        <translation>地図か表からノードを選んでください。</translation>
-    </message>
-    <message>
         <source>&amp;Remove from Cluster…</source>
         <translation>クラスターから削除(&amp;R)…</translation>
     </message>
@@ -3778,11 +3770,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>このノードと比較(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Plots</source>
-        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
-        <translation>グラフ</translation>
     </message>
 </context>
 <context>
@@ -3909,43 +3896,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>名前に使えるのは英字 A から Z と a から z、数字、「.」、「_」、「-」です。「.」と「..」は名前にできません。</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::NodePlots</name>
-    <message>
-        <source>Memory in MB</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>メモリー (MB)</translation>
-    </message>
-    <message>
-        <source>Data file in MB</source>
-        <extracomment>Title of a plot, with the unit: the size of the file in which a node stores everything.</extracomment>
-        <translation>データファイル (MB)</translation>
-    </message>
-    <message>
-        <source>Requests per second</source>
-        <extracomment>Title of a plot: all requests of clients, and the failed ones.</extracomment>
-        <translation>毎秒のリクエスト</translation>
-    </message>
-    <message>
-        <source>Changes from other nodes per second</source>
-        <extracomment>Title of a plot: how many changes a node receives from others.</extracomment>
-        <translation>ほかのノードからの毎秒の変更</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <extracomment>Names of two lines in a plot of requests per second.</extracomment>
-        <translation>すべて</translation>
-    </message>
-    <message>
-        <source>failed (5xx)</source>
-        <translation>失敗 (5xx)</translation>
-    </message>
-    <message>
-        <source>Writes per second in the whole cluster</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>クラスター全体の毎秒の書き込み</translation>
     </message>
 </context>
 <context>

@@ -3753,14 +3753,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>复制地址(&amp;D)</translation>
     </message>
     <message>
-        <source>Recent measurements of the nodes</source>
-        <translation>节点状况的变化</translation>
-    </message>
-    <message>
-        <source>Choose a node on the map or in the table.</source>
-        <translation>请在地图或表格中选择一个节点。</translation>
-    </message>
-    <message>
         <source>&amp;Remove from Cluster…</source>
         <translation>从集群中移除(&amp;R)…</translation>
     </message>
@@ -3778,11 +3770,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>与此节点比较(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Plots</source>
-        <extracomment>Title of a tab with plots of the selected node and of the whole cluster.</extracomment>
-        <translation>图表</translation>
     </message>
 </context>
 <context>
@@ -3909,43 +3896,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A name can contain only the letters A to Z and a to z, digits, “.”, “_” and “-”, and must not be “.” or “..”.</source>
         <translation>名称由字母 A 到 Z 和 a 到 z、数字、“.”、“_”和“-”组成，且不能是“.”或“..”。</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::NodePlots</name>
-    <message>
-        <source>Memory in MB</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>内存 (MB)</translation>
-    </message>
-    <message>
-        <source>Data file in MB</source>
-        <extracomment>Title of a plot, with the unit: the size of the file in which a node stores everything.</extracomment>
-        <translation>数据文件 (MB)</translation>
-    </message>
-    <message>
-        <source>Requests per second</source>
-        <extracomment>Title of a plot: all requests of clients, and the failed ones.</extracomment>
-        <translation>每秒请求次数</translation>
-    </message>
-    <message>
-        <source>Changes from other nodes per second</source>
-        <extracomment>Title of a plot: how many changes a node receives from others.</extracomment>
-        <translation>每秒来自其他节点的更改次数</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <extracomment>Names of two lines in a plot of requests per second.</extracomment>
-        <translation>全部</translation>
-    </message>
-    <message>
-        <source>failed (5xx)</source>
-        <translation>失败 (5xx)</translation>
-    </message>
-    <message>
-        <source>Writes per second in the whole cluster</source>
-        <extracomment>Title of a plot, with the unit.</extracomment>
-        <translation>整个集群的每秒写入次数</translation>
     </message>
 </context>
 <context>

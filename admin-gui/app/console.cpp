@@ -120,7 +120,7 @@ void Console::addPages()
     add(pageId::search, new SearchPage(context), [] { return SearchPage::tr("Search"); });
     add(pageId::changes, new ChangesPage(context), [] { return ChangesPage::tr("Changes"); });
     add(pageId::tokens, new TokensPage(context), [] { return TokensPage::tr("Tokens"); });
-    add(pageId::members, new MembersPage(context, m_recorder), [] { return MembersPage::tr("Nodes"); });
+    add(pageId::members, new MembersPage(context), [] { return MembersPage::tr("Nodes"); });
     add(pageId::secrets, new SecretsPage(context), [] { return SecretsPage::tr("Secrets"); });
     add(pageId::policies, new PoliciesPage(context), [] { return PoliciesPage::tr("Policies"); });
 }

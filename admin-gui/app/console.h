@@ -12,7 +12,6 @@
 #include "editing/resource/drafts.h"
 #include "editing/resource/draftstore.h"
 #include "editing/resource/unsavedguard.h"
-#include "pages/cluster/clusterrecorder.h"
 #include "shell/window/mainwindow.h"
 
 #include <QObject>
@@ -51,7 +50,6 @@ private:
     // The order matters: later members use earlier ones.
     ClusterClient m_client;
     Catalog m_catalog{m_client};
-    ClusterRecorder m_recorder{m_client};
     Drafts m_drafts;
     DraftStore m_draftStore;
     std::vector<std::unique_ptr<CommandSource>> m_commands;

@@ -125,11 +125,4 @@ QColor ChartTheme::phi(double value) const
                                 : between(suspicious, alarm, (way - first) / distance(suspicious, alarm)));
 }
 
-QColor ChartTheme::series(int index) const
-{
-    if (index == 0)
-        return QColor(isDark ? 0x5fb4ee : 0x0072b2);
-    return QColor(isDark ? 0xf29150 : 0xb85000);
-}
-
 } // namespace nesoi

@@ -38,9 +38,6 @@ struct ChartTheme {
     /// with phi, so colour-blind users can read the scale, too.
     [[nodiscard]] QColor phi(double value) const;
     static constexpr double alarmPhi = 8; ///< At this value, a member has almost certainly failed.
-
-    /// Returns the colour of the first or the second line in a plot. Colour-blind users can tell them apart.
-    [[nodiscard]] QColor series(int index) const;
 };
 
 [[nodiscard]] QFont statusFont(const QFont &font); ///< Returns the smaller font of numbers and remarks.

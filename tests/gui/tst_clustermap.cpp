@@ -265,9 +265,6 @@ void ClusterMapTest::textsHaveEnoughContrast()
             QVERIFY2(contrast(text, ground) >= 4.5, qPrintable(text.name() + u" on "_s + ground.name()));
     }
     QVERIFY(contrast(theme.accent, theme.onAccent) >= 4.5);
-    for (const int line : {0, 1})
-        QVERIFY(contrast(theme.series(line), theme.window) >= 3);
-    QVERIFY(difference(theme.series(0), theme.series(1)) > 0.05);
 }
 
 void ClusterMapTest::islandsKeepTheirShape()

@@ -179,37 +179,23 @@ void JobsTest::aNarrowTokenReadsOnlyFromTheGivenNode()
 void JobsTest::measuresTheLoadOfNodes()
 {
     const NodeMetrics parsed = parseNodeMetrics(R"(# TYPE x
-nesoi_http_requests_total{route="/app",method="GET",status="200"} 7
-nesoi_http_requests_total{route="/app",method="PUT",status="503"} 2
-nesoi_http_requests_total{route="/srv",method="PUT",status="500"} 1
 nesoi_writes_total 12
-nesoi_writes_total_of_others 3
-nesoi_storage_ready 0
-nesoi_disk_free_bytes 5e8
+process_resident_memory_bytes 5e7
+process_resident_memory_bytes_of_others 3
 )")
                                    .value_or(NodeMetrics());
-    QCOMPARE(parsed, (NodeMetrics{.total = {.writes = 12, .requests = 10, .errors = 3}}));
+    QCOMPARE(parsed, (NodeMetrics{.memoryBytes = 5e7}));
     QVERIFY(!parseNodeMetrics("nesoi_writes_refused_total 1\n"));
 
     Cluster cluster;
     MetricsReader meter(cluster.client);
-    const QSignalSpy measured(&meter, &MetricsReader::measured);
     QVERIFY(cluster.start());
-    QVERIFY(!meter.writesPerSecond());
-    QVERIFY(waitFor([&] { return !measured.isEmpty(); }));
-    QVERIFY(!meter.writesPerSecond()); // A rate needs two samples.
-    int writes = 0;
-    const auto write = [&] { cluster.rest().put("/app/a", applicationBody("a", QByteArray::number(++writes))); };
-    write();
-    const auto writing = connect(&meter, &MetricsReader::measured, this, write); // Each interval has a write.
-    QVERIFY(waitFor([&] { return meter.writesPerSecond().value_or(0) > 0; }));
-    disconnect(writing);
-    const NodeLoad load = meter.loadOf(cluster.client.status().self);
-    QCOMPARE(*meter.writesPerSecond(), load.perSecond->writes);
-    QVERIFY(load.perSecond->requests >= load.perSecond->writes);
-    QVERIFY(load.metrics->memoryBytes > 1e6 && load.metrics->fileBytes > 0);
+    const QByteArray id = cluster.client.status().self;
+    cluster.rest().put("/app/a", applicationBody("a"));
+    QVERIFY(waitFor([&] { return meter.loadOf(id).metrics.value_or(NodeMetrics()).resources == 1; }));
+    QVERIFY(meter.loadOf(id).metrics->memoryBytes > 1e6);
     cluster.node.kill();
-    QVERIFY(waitFor([&] { return !meter.writesPerSecond(); }));
+    QVERIFY(waitFor([&] { return !meter.loadOf(id).metrics; }));
 }
 
 void JobsTest::saysWhyANodeIsNotMeasured()

@@ -5,8 +5,6 @@
 
 #include "app/contextimport.h"
 #include "charts/map/clustermap.h"
-#include "charts/plots/nodeplots.h"
-#include "charts/plots/timeplot.h"
 #include "client/transport/clusterparser.h"
 #include "consolefixture.h"
 #include "editing/places.h"
@@ -45,7 +43,7 @@ private Q_SLOTS:
     void copiesAddresses();
     void connectsToTheSelectedNode();
     void historyContainsTheSelection();
-    void plotsTheLoadOfTheSelectedNode();
+    void showsTheMemoryOfANode();
     void saysThatTheTokenMayNotReadTheLoad();
     void showsWhoVotes();
     void claimsNoVotersThatItDoesNotKnow();
@@ -207,21 +205,10 @@ void MembersPageTest::historyContainsTheSelection()
     QCOMPARE(shown.map().current(), shown.fixture().memberId(1));
 }
 
-void MembersPageTest::plotsTheLoadOfTheSelectedNode()
+void MembersPageTest::showsTheMemoryOfANode()
 {
     Shown shown(2);
     QVERIFY(shown.isReady());
-    shown.showTab(MembersPage::PlotsTab);
-    const auto *state = shown.page().findChild<QLabel *>(u"loadState"_s);
-    QVERIFY(state->isVisible()); // No member is selected.
-    shown.clickRow(1);
-    shown.showTab(MembersPage::PlotsTab);
-    QVERIFY(!state->isVisible());
-    const TimePlot &requests = *shown.page().findChild<NodePlots *>()->plot(NodePlots::Requests);
-    const auto samples = [&] { return requests.content().series.value(0).samples; };
-    QVERIFY(ConsoleFixture::waitUntil([&] { return samples().size() >= 2; }));
-    QVERIFY(samples().last().value > 0); // At least those of the console.
-    shown.fixture().picture(u"members-load"_s);
     QVERIFY(waitFor([&] { return shown.cell(0, MemberModel::Memory).endsWith(u"MB"_s); }));
 }
 
@@ -237,11 +224,7 @@ void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
     QVERIFY(waitFor([&] { return window.connectionState().token == u"shop"_s; }));
     window.open(placeOfMember(fixture.console().client().status().self));
     auto &page = *window.findChild<MembersPage *>();
-    page.findChild<QTabWidget *>()->setCurrentIndex(MembersPage::PlotsTab);
-    const auto *state = page.findChild<QLabel *>(u"loadState"_s);
-    QVERIFY(waitFor([&] { return state->text().contains(u"/metrics"_s); }));
-    QVERIFY(!state->isVisible()); // The text of the node is meant for programs.
-    QVERIFY(showsText(page, u"Your token does not have permission to read /metrics."_s));
+    QTRY_VERIFY(showsText(page, u"Your token does not have permission to read /metrics."_s));
     QVERIFY(click(page, u"useAnotherToken"_s));
     QVERIFY(openDialog<SignInDialog>(window));
 }

@@ -1,11 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "charts/plots/clusterhistory.h"
-#include "charts/plots/nodeplots.h"
 #include "charts/plots/plotscale.h"
 #include "charts/plots/timeplot.h"
 #include "client/transport/clusterstatus.h"
+#include "pagewindow.h"
 
 #include <QMouseEvent>
 #include <QtTest>
@@ -37,31 +36,13 @@ ClusterStatus clusterOf(int count)
     return cluster;
 }
 
-constexpr auto node = "1000";
-
-NodeLoad loadWith(double requests, double errors = 1)
-{
-    return {.metrics = NodeMetrics{.memoryBytes = 5e7, .fileBytes = 2e6},
-            .perSecond = NodeCounters{.requests = requests, .errors = errors, .replicated = 3}};
-}
-
-/// Returns a history with one sample per second. The default is ten minutes.
-ClusterHistory busyHistory(qint64 seconds = 600)
-{
-    ClusterHistory history;
-    for (qint64 i = 0; i <= seconds; ++i) {
-        history.addLoad(node, loadWith(static_cast<double>(i % 25)), start + i * second);
-        history.addWrites(static_cast<double>(i % 40), start + i * second);
-    }
-    return history;
-}
-
-/// The plots of a history, which end ten minutes after its start.
-struct ShownPlots : NodePlots {
-    explicit ShownPlots(const ClusterHistory &history)
+/// A plot of ten minutes.
+struct ShownPlot : TimePlot {
+    explicit ShownPlot(const QList<Sample> &samples)
     {
-        resize(800, 600);
-        setHistory(history, node, start + 10 * minute);
+        resize(800, 200);
+        setStyle({.title = u"errors"_s, .decimals = 1});
+        setContent({.series = {u"errors"_s, samples}, .fromMs = start, .toMs = start + 10 * minute});
         show();
     }
 };
@@ -89,9 +70,6 @@ class PlotsTest : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void historyKeepsTenMinutes();
-    void historyIsLimited();
-    void historyRemovesOldMembers();
     void unknownValuesAreGaps();
 
     void scalesEndAtRoundNumbers_data();
@@ -101,62 +79,16 @@ private Q_SLOTS:
     void constantValuesAreOneLine();
 
     void crosshairShowsTheValues();
-    void plotsShareTheCrosshair();
     void keysMoveTheCrosshair();
-    void plotsFollowTheTime();
-    void plotsAlignTheirNumbers();
+    void largeNumbersGetRoom();
 
     void memberLagsAfterAMinute();
     void singleMemberDoesNotLag();
 };
 
-void PlotsTest::historyKeepsTenMinutes()
-{
-    const ClusterHistory history = busyHistory(3000);
-    const LoadSamples load = history.loadOf(node);
-    QCOMPARE(load.memory.last().value, 50.0);
-    for (const QList<Sample> &line : {history.writes(), load.memory, load.replicated}) {
-        // Includes one sample before the visible time, so that the line begins at the edge.
-        QCOMPARE(line.size(), 602);
-        QCOMPARE(line.at(1).atMs, start + 2400 * second);
-        QCOMPARE(line.last().atMs, start + 3000 * second);
-    }
-}
-
-void PlotsTest::historyIsLimited()
-{
-    ClusterHistory history;
-    for (qint64 i = 0; i < 100'000; ++i)
-        history.addWrites(1.0, start + i * 10);
-    QVERIFY(history.writes().size() <= 1230);
-    QCOMPARE(history.writes().last().atMs, start + 99'999 * 10);
-
-    for (qint64 i = 0; i < 100'000; ++i)
-        history.addWrites({}, start + 1'000'000 + i);
-    QVERIFY(history.writes().size() <= 1231);
-}
-
-void PlotsTest::historyRemovesOldMembers()
-{
-    ClusterHistory history;
-    history.addLoad(node, loadWith(1), start);
-    history.addWrites({}, start + 9 * minute);
-    QCOMPARE(history.loadOf(node).memory.size(), 1);
-    history.addWrites({}, start + 11 * minute);
-    QCOMPARE(history.loadOf(node), LoadSamples());
-}
-
 void PlotsTest::unknownValuesAreGaps()
 {
-    ClusterHistory history;
-    history.addWrites(5.0, start);
-    history.addWrites({}, start + second);
-    history.addWrites({}, start + 2 * second);
-    history.addWrites(6.0, start + 60 * second);
-    const QList<Sample> writes = history.writes();
-    QCOMPARE(writes.size(), 3);
-    QVERIFY(!writes.at(1).isKnown());
-    QVERIFY(writes.at(2).isKnown());
+    const QList<Sample> writes{{start, 5}, {start + second}, {start + 60 * second, 6}};
     QVERIFY(sampleAt(writes, start + 500).isKnown());
     QVERIFY(!sampleAt(writes, start + 30 * second).isKnown());
     QVERIFY(!sampleAt(writes, start - 1).isKnown());
@@ -227,67 +159,36 @@ void PlotsTest::constantValuesAreOneLine()
 
 void PlotsTest::crosshairShowsTheValues()
 {
-    ClusterHistory history;
-    history.addLoad(node, loadWith(4.5, 0.31), start);
-    history.addWrites(7.0, start);
-    const ShownPlots plots(history);
-
-    TimePlot &requests = *plots.plot(NodePlots::Requests);
-    const PlotScale scale = requests.scale();
-    moveMouse(requests, {scale.x(start + 2 * second), scale.area.center().y()});
-    const QStringList values = requests.crosshairValues();
-    QCOMPARE(values.size(), 2);
-    QVERIFY(values.at(0).contains(u"all"_s) && values.at(0).endsWith(u"4.5"_s)); // The greatest value comes first.
-    QVERIFY(values.at(1).endsWith(u"0.3"_s));
-    QVERIFY(plots.plot(NodePlots::Writes)->crosshairValues().first().endsWith(u"7.0"_s));
-
-    moveMouse(requests, {scale.x(start + 30 * second), scale.area.center().y()});
-    QVERIFY(requests.crosshairValues().isEmpty()); // There is a gap at this time.
-}
-
-void PlotsTest::plotsShareTheCrosshair()
-{
-    const ShownPlots plots(busyHistory());
-    TimePlot &memory = *plots.plot(NodePlots::Memory);
-    moveMouse(memory, memory.scale().area.center());
-    QVERIFY(memory.crosshair());
-    QCOMPARE(plots.plot(NodePlots::Writes)->crosshair(), memory.crosshair());
+    ShownPlot plot(samples({4.5}));
+    const PlotScale scale = plot.scale();
+    moveMouse(plot, {scale.x(start + 2 * second), scale.area.center().y()});
+    QVERIFY(plot.accessibleDescription().contains(u"errors"_s) && plot.accessibleDescription().endsWith(u"4.5"_s));
+    moveMouse(plot, {scale.x(start + 30 * second), scale.area.center().y()});
+    QVERIFY(plot.crosshair() && plot.accessibleDescription().isEmpty()); // There is a gap at this time.
     QEvent leave(QEvent::Leave);
-    QCoreApplication::sendEvent(&memory, &leave);
-    QVERIFY(!plots.plot(NodePlots::Writes)->crosshair());
+    QCoreApplication::sendEvent(&plot, &leave);
+    QVERIFY(!plot.crosshair());
 }
 
 void PlotsTest::keysMoveTheCrosshair()
 {
-    const ShownPlots plots(busyHistory());
-    TimePlot *requests = plots.plot(NodePlots::Requests);
-    QTest::keyClick(requests, Qt::Key_Left);
-    QCOMPARE(requests->crosshair(), std::optional(start + 10 * minute - 5 * second));
-    QVERIFY(requests->accessibleDescription().contains(u"failed (5xx)"_s));
-    QTest::keyClick(requests, Qt::Key_Right);
-    QTest::keyClick(requests, Qt::Key_Right);
-    QCOMPARE(requests->crosshair(), std::optional(start + 10 * minute));
-    QTest::keyClick(requests, Qt::Key_Home);
-    QCOMPARE(plots.plot(NodePlots::Writes)->crosshair(), std::optional(start));
-    QTest::keyClick(requests, Qt::Key_Escape);
-    QVERIFY(!requests->crosshair());
+    ShownPlot plot(samples({4.5}));
+    QTest::keyClick(&plot, Qt::Key_Left);
+    QCOMPARE(plot.crosshair(), std::optional(start + 10 * minute - 5 * second));
+    QTest::keyClick(&plot, Qt::Key_Right);
+    QTest::keyClick(&plot, Qt::Key_Right);
+    QCOMPARE(plot.crosshair(), std::optional(start + 10 * minute));
+    QTest::keyClick(&plot, Qt::Key_Home);
+    QCOMPARE(plot.crosshair(), std::optional(start));
+    takePicture(plot, u"plot-crosshair"_s);
+    QTest::keyClick(&plot, Qt::Key_Escape);
+    QVERIFY(!plot.crosshair());
 }
 
-void PlotsTest::plotsFollowTheTime()
+void PlotsTest::largeNumbersGetRoom()
 {
-    ShownPlots plots(busyHistory());
-    plots.setHistory(busyHistory(601), node, start + 601 * second);
-    QCOMPARE(plots.plot(NodePlots::Writes)->scale().fromMs, start + second);
-    QCOMPARE(plots.plot(NodePlots::Writes)->scale().toMs, start + 601 * second);
-}
-
-void PlotsTest::plotsAlignTheirNumbers()
-{
-    ClusterHistory history;
-    history.addWrites(1'234'567.0, start);
-    const ShownPlots plots(history);
-    QCOMPARE(plots.plot(NodePlots::Memory)->scale().area.left(), plots.plot(NodePlots::Writes)->scale().area.left());
-    QVERIFY(plots.plot(NodePlots::Memory)->scale().area.left() > 50);
+    QVERIFY(ShownPlot(samples({1})).scale().area.left() < 50);
+    QVERIFY(ShownPlot(samples({1'234'567})).scale().area.left() > 50);
 }
 
 void PlotsTest::memberLagsAfterAMinute()

@@ -744,7 +744,7 @@ void TasksTest::approveAChangeAndSeeAMetricRollItBack()
     QVERIFY(showsText(tab, u"A metric exceeded its limit"_s) && showsText(tab, u"Approved by ann"_s));
     const TimePlot &plot = *tab.findChild<TimePlot *>();
     QTRY_COMPARE(plot.accessibleName(), u"error ratio: 0.4"_s);
-    QTRY_VERIFY(plot.isVisible() && plot.content().series.first().samples.size() >= 3);
+    QTRY_VERIFY(plot.isVisible() && plot.content().series.samples.size() >= 3);
     QCOMPARE(user.clicks(), 2);
     QTRY_COMPARE(canary->file(), good);
     QCOMPARE(second.file(), good);

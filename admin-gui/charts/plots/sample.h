@@ -22,16 +22,15 @@ struct Sample {
     bool operator==(const Sample &) const = default;
 };
 
-/// The samples of one line in a plot.
+/// The samples of the line in a plot.
 struct TimeSeries {
-    QByteArray key;
     QString name; ///< Name for the user.
     QList<Sample> samples{}; ///< Ordered by time.
 
     bool operator==(const TimeSeries &) const = default;
 };
 
-/// If two samples are further apart, there is a gap between them. The console measures once a second.
+/// If two samples are further apart, there is a gap between them, unless a plot allows more.
 inline constexpr qint64 maxSampleGapMs = 5000;
 
 /// Returns the newest sample up to this time. If it is older than maxGapMs, returns a gap. The last sample counts

@@ -14,7 +14,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
 
 namespace nesoi
 {
@@ -74,20 +73,6 @@ void TimePlot::changed()
     update();
 }
 
-void TimePlot::setCrosshair(std::optional<qint64> atMs)
-{
-    if (m_crosshair == atMs)
-        return;
-    m_crosshair = atMs;
-    setAccessibleDescription(crosshairValues().join(u", "_s));
-    update();
-}
-
-QColor TimePlot::colorOf(qsizetype series, const ChartTheme &theme) const
-{
-    return m_content.colors.isEmpty() ? theme.accent : theme.series(m_content.colors.value(series));
-}
-
 QString TimePlot::number(double value, int decimals) const
 {
     return QLocale().toString(value, 'f', decimals);
@@ -96,11 +81,9 @@ QString TimePlot::number(double value, int decimals) const
 double TimePlot::highest() const
 {
     double highest = 0;
-    for (const TimeSeries &series : m_content.series) {
-        for (const Sample &sample : series.samples) {
-            if (sample.isKnown() && sample.atMs >= m_content.fromMs)
-                highest = std::max(highest, sample.value);
-        }
+    for (const Sample &sample : m_content.series.samples) {
+        if (sample.isKnown() && sample.atMs >= m_content.fromMs)
+            highest = std::max(highest, sample.value);
     }
     return highest;
 }
@@ -109,68 +92,38 @@ PlotScale TimePlot::scale() const
 {
     const QFontMetricsF metrics(statusFont(font()));
     const double titleHeight = QFontMetricsF(font()).height() + 8;
-    const QRectF area = QRectF(rect()).adjusted(std::max(m_numbersWidth, 12), titleHeight, -10,
-                                                m_style.timeAxis ? -metrics.height() - 8 : -6);
-    return PlotScale::of(area, m_content.fromMs, m_content.toMs,
-                         std::clamp(highest() * 1.08, m_style.minTop, m_style.maxTop));
-}
-
-int TimePlot::numbersWidth() const
-{
-    const PlotScale scale = this->scale();
-    const QFontMetricsF metrics(statusFont(font()));
-    return static_cast<int>(std::ceil(metrics.horizontalAdvance(number(scale.top, scale.decimals)))) + 14;
-}
-
-void TimePlot::setNumbersWidth(int width)
-{
-    if (width == m_numbersWidth)
-        return;
-    m_numbersWidth = width;
-    changed();
+    const QRectF area = QRectF(rect()).adjusted(0, titleHeight, -10, -metrics.height() - 8);
+    PlotScale scale = PlotScale::of(area, m_content.fromMs, m_content.toMs,
+                                    std::clamp(highest() * 1.08, m_style.minTop, m_style.maxTop));
+    scale.area.setLeft(std::ceil(metrics.horizontalAdvance(number(scale.top, scale.decimals))) + 14);
+    return scale;
 }
 
 QSize TimePlot::sizeHint() const
 {
-    return {640, m_style.timeAxis ? 180 : 160};
+    return {640, 180};
 }
 
 QSize TimePlot::minimumSizeHint() const
 {
-    return {240, m_style.timeAxis ? 92 : 72};
+    return {240, 92};
 }
 
-QList<TimePlot::Reading> TimePlot::readings() const
+Sample TimePlot::reading() const
 {
-    QList<Reading> readings;
-    if (!m_crosshair)
-        return readings;
-    for (qsizetype i = 0; i < m_content.series.size(); ++i) {
-        const TimeSeries &series = m_content.series.at(i);
-        const Sample sample = sampleAt(series.samples, *m_crosshair, m_content.maxGapMs);
-        if (sample.isKnown())
-            readings << Reading{i, sample.value};
-    }
-    std::ranges::stable_sort(readings, std::greater(), &Reading::value);
-    return readings;
-}
-
-QStringList TimePlot::crosshairValues() const
-{
-    QStringList values;
-    for (const Reading &reading : readings()) {
-        values << MemberTexts::isolated(m_content.series.at(reading.series).name) + u": "_s
-                + number(reading.value, m_style.decimals);
-    }
-    return values;
+    return m_crosshair ? sampleAt(m_content.series.samples, *m_crosshair, m_content.maxGapMs) : Sample();
 }
 
 void TimePlot::move(std::optional<qint64> atMs)
 {
     if (m_crosshair == atMs)
         return;
-    setCrosshair(atMs);
-    Q_EMIT crosshairMoved(atMs);
+    m_crosshair = atMs;
+    const Sample sample = reading();
+    setAccessibleDescription(sample.isKnown() ? QString(MemberTexts::isolated(m_content.series.name) + u": "_s
+                                                        + number(sample.value, m_style.decimals))
+                                              : QString());
+    update();
 }
 
 void TimePlot::mouseMoveEvent(QMouseEvent *event)
@@ -252,8 +205,7 @@ QPixmap TimePlot::paintPlot() const
                      QFontMetricsF(bold).elidedText(m_style.title, Qt::ElideRight, title.width()));
     painter.setFont(statusFont(font()));
     paintGrid(painter, scale, theme);
-    if (m_style.timeAxis)
-        paintTimes(painter, scale, theme);
+    paintTimes(painter, scale, theme);
     paintLines(painter, scale, theme);
     return picture;
 }
@@ -308,19 +260,14 @@ void TimePlot::paintLines(QPainter &painter, const PlotScale &scale, const Chart
 {
     painter.save();
     painter.setClipRect(scale.area.adjusted(0, -2, 0, 2));
-    bool nothing = true;
-    for (qsizetype i = 0; i < m_content.series.size(); ++i) {
-        const QColor color = colorOf(i, theme);
-        for (const QPolygonF &line : scale.lines(m_content.series.at(i).samples, m_content.maxGapMs)) {
-            nothing = false;
-            if (m_content.colors.isEmpty())
-                scale.fillBelow(painter, line, color);
-            painter.setPen(QPen(color, 1.6));
-            drawLine(painter, line);
-        }
+    const QList<QPolygonF> lines = scale.lines(m_content.series.samples, m_content.maxGapMs);
+    for (const QPolygonF &line : lines) {
+        scale.fillBelow(painter, line, theme.accent);
+        painter.setPen(QPen(theme.accent, 1.6));
+        drawLine(painter, line);
     }
     painter.restore();
-    if (nothing) {
+    if (lines.isEmpty()) {
         painter.setPen(theme.mutedText);
         QRectF place = scale.area;
         if (m_style.threshold)
@@ -338,38 +285,18 @@ void TimePlot::paintCrosshair(QPainter &painter, const PlotScale &scale, const C
     painter.setPen(QPen(theme.mutedText, 1));
     painter.drawLine(QPointF(x, scale.area.top()), QPointF(x, scale.area.bottom()));
 
-    const QList<Reading> readings = this->readings();
-    for (const Reading &reading : readings) {
+    const Sample sample = reading();
+    if (sample.isKnown()) {
         painter.setPen(QPen(theme.window, 1));
-        painter.setBrush(colorOf(reading.series, theme));
-        painter.drawEllipse(QPointF(x, scale.y(reading.value)), 3, 3);
+        painter.setBrush(theme.accent);
+        painter.drawEllipse(QPointF(x, scale.y(sample.value)), 3, 3);
     }
 
     painter.setFont(statusFont(font()));
-    const QFontMetricsF metrics(painter.font());
-    struct Row {
-        QColor color{};
-        QString name{};
-        QString value{};
-    };
-    QList<Row> shown{{{}, QLocale().toString(QDateTime::fromMSecsSinceEpoch(*m_crosshair).time(), u"HH:mm:ss"_s), {}}};
-    for (const Reading &reading : readings) {
-        shown << Row{colorOf(reading.series, theme), MemberTexts::isolated(m_content.series.at(reading.series).name),
-                     number(reading.value, m_style.decimals)};
-    }
+    const QString time = QLocale().toString(QDateTime::fromMSecsSinceEpoch(*m_crosshair).time(), u"HH:mm:ss"_s);
     //: Instead of a value: there is none at this time in a plot
-    const QString nothing = tr("not known");
-    if (readings.isEmpty())
-        shown << Row{{}, nothing, {}};
-
-    double names = 0;
-    double values = 0;
-    for (const Row &row : shown) {
-        names = std::max(names, metrics.horizontalAdvance(row.name));
-        values = std::max(values, metrics.horizontalAdvance(row.value));
-    }
-    const QSizeF size(10 + 12 + names + (values > 0 ? 12 + values : 0) + 10,
-                      static_cast<double>(shown.size()) * metrics.height() + 10);
+    const QString text = time + u'\n' + (sample.isKnown() ? number(sample.value, m_style.decimals) : tr("not known"));
+    const QSizeF size = QFontMetricsF(painter.font()).size(0, text) + QSizeF(20, 10);
     QRectF box(QPointF(x + 12, std::max(2.0, scale.area.center().y() - size.height() / 2)), size);
     if (box.right() > width() - 2)
         box.moveRight(x - 12);
@@ -377,45 +304,8 @@ void TimePlot::paintCrosshair(QPainter &painter, const PlotScale &scale, const C
     painter.setPen(QPen(theme.border, 1));
     painter.setBrush(theme.panel);
     painter.drawRoundedRect(box, 6, 6);
-
-    const bool mirrored = layoutDirection() == Qt::RightToLeft;
-    const QRectF inner = box.adjusted(10, 5, -10, -5);
-    for (qsizetype i = 0; i < shown.size(); ++i) {
-        const Row &row = shown.at(i);
-        const QRectF line(inner.left(), inner.top() + static_cast<double>(i) * metrics.height(), inner.width(),
-                          metrics.height());
-        if (row.color.isValid()) {
-            painter.setPen(Qt::NoPen);
-            painter.setBrush(row.color);
-            painter.drawEllipse(QPointF(mirrored ? line.right() - 3 : line.left() + 3, line.center().y()), 3.5, 3.5);
-        }
-        painter.setLayoutDirection(layoutDirection());
-        painter.setPen(row.value.isEmpty() ? theme.mutedText : theme.text);
-        const double indent = i == 0 ? 0 : 12;
-        painter.drawText(line.adjusted(mirrored ? 0 : indent, 0, mirrored ? -indent : 0, 0),
-                         Qt::AlignVCenter | Qt::AlignLeading | Qt::TextDontClip, row.name);
-        painter.drawText(line, Qt::AlignVCenter | Qt::AlignTrailing | Qt::TextDontClip, row.value);
-    }
-}
-
-void linkPlots(QWidget &parent)
-{
-    const auto plots = parent.findChildren<TimePlot *>();
-    for (const TimePlot *plot : plots) {
-        for (TimePlot *other : plots)
-            QObject::connect(plot, &TimePlot::crosshairMoved, other, &TimePlot::setCrosshair);
-    }
-    onEvents(parent, {QEvent::FontChange}, [&parent] { alignPlots(parent); });
-}
-
-void alignPlots(const QWidget &parent)
-{
-    const auto plots = parent.findChildren<TimePlot *>();
-    int width = 0;
-    for (const TimePlot *plot : plots)
-        width = std::max(width, plot->numbersWidth());
-    for (TimePlot *plot : plots)
-        plot->setNumbersWidth(width);
+    painter.setPen(theme.text);
+    painter.drawText(box, Qt::AlignCenter, text);
 }
 
 } // namespace nesoi

@@ -14,7 +14,7 @@
 namespace nesoi
 {
 
-/// A plot of values over time, with gaps and a crosshair that shows the values at a time. The plot is painted only
+/// A plot of values over time, with gaps and a crosshair that shows the value at a time. The plot is painted only
 /// after a change and then cached, so moving the crosshair is fast.
 ///
 /// Qt Charts cannot show gaps.
@@ -27,10 +27,7 @@ class TimePlot : public QWidget
 public:
     /// The data of the plot.
     struct Content {
-        QList<TimeSeries> series{};
-        /// Index for ChartTheme::series() for each series. Empty: uses the accent colour and fills the area below the
-        /// line.
-        QList<int> colors{};
+        TimeSeries series{};
         qint64 fromMs = 0;
         qint64 toMs = 1;
         qint64 maxGapMs = maxSampleGapMs; ///< No line joins samples that are further apart.
@@ -40,13 +37,12 @@ public:
 
     /// The look of the plot.
     struct Style {
-        QString title{}; ///< Includes the unit, such as "Writes per second".
+        QString title{}; ///< Includes the unit, if there is one.
         double minTop = 1; ///< Minimum for the top of the scale.
         double maxTop = 1e15; ///< Maximum for the top of the scale. Higher values are drawn at the upper edge.
         std::optional<double> threshold{}; ///< Value at which a dashed line is drawn.
         QString thresholdText{};
         int decimals = 0; ///< Number of decimals of the values at the crosshair.
-        bool timeAxis = false; ///< Whether the plot shows times below the lines.
 
         bool operator==(const Style &) const = default;
     };
@@ -57,22 +53,11 @@ public:
     void setContent(const Content &content);
     [[nodiscard]] const Content &content() const { return m_content; }
 
-    void setCrosshair(std::optional<qint64> atMs);
     [[nodiscard]] std::optional<qint64> crosshair() const { return m_crosshair; }
-    /// Returns the values at the crosshair, such as "all: 0.3", the highest first. Gaps are left out.
-    [[nodiscard]] QStringList crosshairValues() const;
-
-    /// Returns the width that the numbers on the left need. Plots above each other should all use the largest width.
-    [[nodiscard]] int numbersWidth() const;
-    void setNumbersWidth(int width);
-
     [[nodiscard]] PlotScale scale() const;
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
-
-Q_SIGNALS:
-    void crosshairMoved(std::optional<qint64> atMs); ///< Emitted only if the user moves the crosshair.
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -82,14 +67,8 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    struct Reading {
-        qsizetype series = 0;
-        double value = 0;
-    };
-
-    [[nodiscard]] QColor colorOf(qsizetype series, const ChartTheme &theme) const;
     [[nodiscard]] double highest() const;
-    [[nodiscard]] QList<Reading> readings() const;
+    [[nodiscard]] Sample reading() const; ///< At the crosshair
     [[nodiscard]] QString number(double value, int decimals) const;
     void move(std::optional<qint64> atMs);
     void changed();
@@ -102,12 +81,8 @@ private:
     Style m_style;
     Content m_content;
     std::optional<qint64> m_crosshair;
-    int m_numbersWidth = 0;
     bool m_focusByKeyboard = false; ///< The plot then has a frame.
     QPixmap m_cachedPlot; ///< The cached plot. Null: it must be painted again.
 };
-
-void linkPlots(QWidget &parent); ///< Gives all plots in a widget one crosshair.
-void alignPlots(const QWidget &parent); ///< Gives their numbers the same width. Call it after setContent().
 
 } // namespace nesoi

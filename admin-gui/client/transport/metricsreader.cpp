@@ -3,9 +3,6 @@
 
 #include "client/transport/metricsreader.h"
 
-#include <algorithm>
-#include <utility>
-
 using namespace std::chrono_literals;
 
 namespace nesoi
@@ -14,23 +11,8 @@ namespace nesoi
 namespace
 {
 
-/// Minimum time between two samples of a rate. If a slow response is followed by a fast one, the rate would be too
-/// high.
-constexpr auto minInterval = MetricsReader::interval / 2;
 constexpr auto requestTimeout = 1'500ms;
 constexpr qsizetype maxBytes = 4 << 20;
-
-/// Returns the growth per second, or nothing if the node was restarted in between.
-std::optional<NodeCounters> ratesOf(const NodeCounters &before, const NodeCounters &now, qint64 elapsedMs)
-{
-    if (elapsedMs <= 0 || now.writes < before.writes || now.requests < before.requests)
-        return std::nullopt;
-    const auto rate = [&](double NodeCounters::*counter) {
-        return std::max(0.0, now.*counter - before.*counter) * 1'000 / static_cast<double>(elapsedMs);
-    };
-    return NodeCounters{rate(&NodeCounters::writes), rate(&NodeCounters::requests), rate(&NodeCounters::errors),
-                        rate(&NodeCounters::replicated)};
-}
 
 } // namespace
 
@@ -49,16 +31,6 @@ MetricsReader::MetricsReader(ClusterClient &client, QObject *parent)
         m_members.clear();
         m_inFlight = 0;
     });
-}
-
-std::optional<double> MetricsReader::writesPerSecond() const
-{
-    std::optional<double> sum;
-    for (const auto &[id, member] : m_members) {
-        if (member.load.perSecond)
-            sum = sum.value_or(0) + member.load.perSecond->writes;
-    }
-    return sum;
 }
 
 NodeLoad MetricsReader::loadOf(const QByteArray &memberId) const
@@ -90,19 +62,8 @@ void MetricsReader::requestMetrics()
 
 void MetricsReader::processResponse(const QByteArray &memberId, const ApiResponse &response)
 {
-    MeasuredMember &member = m_members[memberId];
     const auto metrics = response.ok() ? parseNodeMetrics(response.body) : std::nullopt;
-    const qint64 elapsedMs = member.since.isValid() ? member.since.elapsed() : 0;
-    if (!metrics) {
-        member.load = {.failure = response.reason()};
-        member.since.invalidate();
-    } else if (!member.since.isValid() || elapsedMs >= minInterval.count()) {
-        const bool isFirst = !member.load.metrics;
-        member.load
-            = {.metrics = metrics,
-               .perSecond = isFirst ? std::nullopt : ratesOf(member.load.metrics->total, metrics->total, elapsedMs)};
-        member.since.start();
-    }
+    m_members[memberId].load = {metrics, metrics ? QString() : response.reason()};
     if (--m_inFlight == 0)
         Q_EMIT measured();
 }

@@ -6,12 +6,10 @@
 #include "client/transport/clusterclient.h"
 #include "client/transport/nodemetrics.h"
 
-#include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
 
 #include <chrono>
-#include <optional>
 #include <unordered_map>
 
 namespace nesoi
@@ -35,8 +33,6 @@ public:
     /// Measures this member in any case.
     void prefer(const QByteArray &memberId) { m_preferred = memberId; }
 
-    /// Returns the writes of clients in the whole cluster, or nothing if they are not known.
-    [[nodiscard]] std::optional<double> writesPerSecond() const;
     /// Returns the load of one member. It is empty if the member was not measured.
     [[nodiscard]] NodeLoad loadOf(const QByteArray &memberId) const;
 
@@ -46,7 +42,6 @@ Q_SIGNALS:
 private:
     struct MeasuredMember {
         NodeLoad load{};
-        QElapsedTimer since{};
         RequestHandle request{};
     };
     void requestMetrics();

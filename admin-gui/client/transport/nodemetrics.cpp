@@ -50,16 +50,9 @@ std::optional<qint64> exportedResourcesOf(QByteArrayView page)
 
 std::optional<NodeMetrics> parseNodeMetrics(QByteArrayView page)
 {
-    const auto writes = sumOf(page, "nesoi_writes_total");
-    if (!writes)
+    if (!sumOf(page, "nesoi_writes_total"))
         return std::nullopt;
-    const QByteArrayView requests("nesoi_http_requests_total");
-    return NodeMetrics{.total = {.writes = *writes,
-                                 .requests = sumOf(page, requests).value_or(0),
-                                 .errors = sumOf(page, requests, "status=\"5").value_or(0),
-                                 .replicated = sumOf(page, "nesoi_replication_applied_total").value_or(0)},
-                       .memoryBytes = sumOf(page, "process_resident_memory_bytes").value_or(0),
-                       .fileBytes = sumOf(page, "nesoi_log_file_bytes").value_or(0),
+    return NodeMetrics{.memoryBytes = sumOf(page, "process_resident_memory_bytes").value_or(0),
                        .resources = exportedResourcesOf(page)};
 }
 

@@ -27,7 +27,7 @@ void plotRolloutMetric(TimePlot &plot, const MetricGate &metric, const std::vect
     // A negative limit is a lower bound with a negated query. The plot begins at 0, so it shows the original values.
     const double sign = metric.limit < 0 ? -1 : 1;
     const double limit = sign * metric.limit;
-    TimeSeries series{metric.name, QString::fromUtf8(metric.name)};
+    TimeSeries series{QString::fromUtf8(metric.name)};
     QString title = series.name;
     for (const RolloutReading &reading : readings) {
         const auto time = parseTime(toByteArray(reading.at));
@@ -40,7 +40,7 @@ void plotRolloutMetric(TimePlot &plot, const MetricGate &metric, const std::vect
             + (sample.isKnown() ? QLocale().toString(sample.value) : QString::fromStdString(reading.problem));
     }
     std::ranges::sort(series.samples, {}, &Sample::atMs);
-    TimePlot::Style style{.title = title, .threshold = limit, .timeAxis = true};
+    TimePlot::Style style{.title = title, .threshold = limit};
     style.minTop = limit > 0 ? std::min(limit * 1.25, style.maxTop) : 1;
     style.decimals = std::clamp(2 - int(std::floor(std::log10(style.minTop))), 0, 9);
     //: The limit of a metric. %1: a number.
@@ -50,8 +50,7 @@ void plotRolloutMetric(TimePlot &plot, const MetricGate &metric, const std::vect
     constexpr qint64 minute = 60'000; // Twice the longest pause between the readings of a bake
     const qint64 from = series.samples.value(0, {startedAt / 1000}).atMs;
     const qint64 to = std::max(from + minute, series.samples.value(series.samples.size() - 1).atMs);
-    plot.setContent({.series = {series}, .fromMs = from, .toMs = to, .maxGapMs = minute});
-    plot.setNumbersWidth(plot.numbersWidth());
+    plot.setContent({.series = series, .fromMs = from, .toMs = to, .maxGapMs = minute});
     plot.setToolTip(title + u'\n' + QString::fromUtf8(metric.query));
 }
 

@@ -4,7 +4,6 @@
 #include "pages/members/memberspage.h"
 
 #include "charts/map/clustermap.h"
-#include "charts/plots/nodeplots.h"
 #include "client/catalog/statuswatch.h"
 #include "client/transport/clusterclient.h"
 #include "editing/places.h"
@@ -12,7 +11,6 @@
 #include "models/membermodel.h"
 #include "models/membertexts.h"
 #include "models/statustexts.h"
-#include "pages/cluster/clusterrecorder.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/members/memberdetail.h"
 #include "pages/members/removenodedialog.h"
@@ -26,6 +24,7 @@
 
 #include <QAction>
 #include <QClipboard>
+#include <QDateTime>
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QSortFilterProxyModel>
@@ -68,10 +67,10 @@ protected:
 
 } // namespace
 
-MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget *parent)
+MembersPage::MembersPage(PageContext context, QWidget *parent)
     : QWidget(parent)
     , m_context(std::move(context))
-    , m_recorder(recorder)
+    , m_metrics(m_context.client)
     , m_connectHere(named("connectHere", new QAction(symbol(u"connection"_s), {}, this)))
     , m_compare(named("compareNode", new QAction(symbol(u"sidebyside"_s), {}, this)))
     , m_copyAddress(named("copyAddress", new QAction(symbol(u"copy"_s), {}, this)))
@@ -85,8 +84,6 @@ MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget
     , m_table(named("nodes", new QTableView(this))) // Compat(0.3.0): ignores its saved columns.
     , m_detail(new MemberDetail(*m_connectHere, *m_compare, *m_copyAddress, *m_remove, this))
     , m_tabs(new QTabWidget(this))
-    , m_loadState(named("loadState", new Label(Label::Rank::Hint, this)))
-    , m_plots(new NodePlots(this))
 {
     m_copyAddress->setShortcut(QKeySequence(u"Ctrl+Shift+C"_s));
     setUpTable();
@@ -96,7 +93,6 @@ MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget
         m_model->retranslate();
         showStatus();
     });
-    showHistory();
 }
 
 void MembersPage::setUpTable()
@@ -123,18 +119,13 @@ void MembersPage::setUpTable()
 
 void MembersPage::createLayout()
 {
-    for (QWidget *view : std::initializer_list<QWidget *>{m_map, m_table}) {
+    for (QWidget *view : std::initializer_list<QWidget *>{m_table, m_map}) {
         view->addActions({m_connectHere, m_compare, m_copyAddress, m_remove});
         view->setContextMenuPolicy(Qt::ActionsContextMenu);
-    }
-    const auto addTab = [this](std::initializer_list<BoxItem> items) {
         auto *tab = new QWidget(this);
-        boxColumn(6, items, tab)->setContentsMargins(0, 8, 0, 0);
+        boxColumn(0, {view}, tab)->setContentsMargins(0, 8, 0, 0);
         m_tabs->addTab(tab, {});
-    };
-    addTab({m_table});
-    addTab({m_map});
-    addTab({m_loadState, {m_plots, 1}});
+    }
 
     auto *notice = new RightsNotice(m_context.client, "/metrics", this);
     boxColumn(12, {boxRow(12, {{boxColumn(4, {m_title, m_hint, m_voters}), 2}, {notice, 1}}), {m_tabs, 1}, m_detail},
@@ -150,7 +141,7 @@ void MembersPage::connectSignals()
     connect(&client, &ClusterClient::statusRead, this, &MembersPage::showStatus);
     connect(&client, &ClusterClient::stateChanged, this, &MembersPage::showState);
     connect(&client, &ClusterClient::rightsChanged, this, &MembersPage::showProblems);
-    connect(&m_recorder, &ClusterRecorder::updated, this, &MembersPage::showHistory);
+    connect(&m_ageTimer, &QTimer::timeout, this, &MembersPage::showAge);
     connect(&StatusWatch::of(m_context.client), &StatusWatch::changed, this, &MembersPage::showProblems);
 
     connect(m_map, &ClusterMap::currentChanged, this,
@@ -194,7 +185,7 @@ void MembersPage::showStatus()
     else
         m_map->setCluster(status);
     m_isSelecting = true;
-    m_model->setStatus(status, [this](const QByteArray &id) { return m_recorder.loadOf(id); });
+    m_model->setStatus(status, [this](const QByteArray &id) { return m_metrics.loadOf(id); });
     if (selectedMember() == nullptr)
         m_selectedId.clear();
     m_map->setCurrent(m_selectedId);
@@ -208,24 +199,21 @@ void MembersPage::showState()
 {
     if (m_context.client.status().members.isEmpty())
         showStatus(); // The client has left the cluster.
+    if (m_context.client.state().phase != ConnectionState::Phase::Offline)
+        m_ageTimer.stop();
+    else if (!m_ageTimer.isActive())
+        m_ageTimer.start(1s);
+    showAge();
     showSelected();
     retranslate();
 }
 
-void MembersPage::showHistory()
+/// Tells the map how long ago a node answered last, if none answers now.
+void MembersPage::showAge()
 {
-    m_map->setAge(m_recorder.age());
-    showLoad();
-}
-
-/// Shows the load of the selected member.
-void MembersPage::showLoad()
-{
-    const NodeLoad load = m_recorder.loadOf(m_selectedId);
-    m_plots->setHistory(m_recorder.history(), m_selectedId, QDateTime::currentMSecsSinceEpoch());
-    m_loadState->setText(selectedMember() == nullptr ? tr("Choose a node on the map or in the table.") : load.failure);
-    // Without the right, the notice says why there are no plots.
-    m_loadState->setVisible(!m_loadState->text().isEmpty() && m_context.client.readable("/metrics") == Readable::All);
+    const QDateTime contact = m_context.client.lastContact();
+    const std::chrono::seconds age(std::max<qint64>(0, contact.secsTo(QDateTime::currentDateTimeUtc())));
+    m_map->setAge(m_ageTimer.isActive() && contact.isValid() ? std::optional(age) : std::nullopt);
 }
 
 void MembersPage::showProblems()
@@ -237,6 +225,10 @@ void MembersPage::showProblems()
             lines << description.summary + u' ' + description.nextStep;
         }
     }
+    // Without the permission, the notice says why the table has no numbers.
+    if (const QString failure = m_metrics.loadOf(m_selectedId).failure;
+        !failure.isEmpty() && m_context.client.readable("/metrics") == Readable::All)
+        lines << failure;
     const MemberStatus *const member = selectedMember();
     const bool isDead = member != nullptr && member->state == MemberStatus::State::Dead;
     const QString obstacle = RemoveNodeDialog::obstacle(m_context.client);
@@ -294,8 +286,7 @@ void MembersPage::showSelected()
         m_detail->showNone();
     else
         m_detail->showMember(*member, cluster);
-    m_recorder.prefer(m_selectedId);
-    showLoad();
+    m_metrics.prefer(m_selectedId);
     showProblems();
     m_copyAddress->setEnabled(member != nullptr);
     const bool isEntry = member != nullptr && member->id == cluster.self && m_context.client.isOnline();
@@ -340,13 +331,10 @@ void MembersPage::retranslate()
     m_copyAddress->setText(tr("Copy A&ddress"));
     m_remove->setText(tr("&Remove from Cluster…"));
     m_table->setAccessibleName(tr("Nodes"));
-    m_plots->setAccessibleName(tr("Recent measurements of the nodes"));
     //: Title of a tab with a table of the nodes.
     m_tabs->setTabText(TableTab, tr("Table"));
     //: Title of a tab with a map of the nodes.
     m_tabs->setTabText(MapTab, tr("Map"));
-    //: Title of a tab with plots of the selected node and of the whole cluster.
-    m_tabs->setTabText(PlotsTab, tr("Plots"));
 }
 
 } // namespace nesoi

@@ -3,8 +3,10 @@
 
 #pragma once
 
+#include "client/transport/metricsreader.h"
 #include "editing/pagecontext.h"
 
+#include <QTimer>
 #include <QWidget>
 
 class QAction;
@@ -16,24 +18,21 @@ namespace nesoi
 {
 
 class ClusterMap;
-class ClusterRecorder;
 class Label;
 class MemberDetail;
 class MemberModel;
 struct MemberStatus;
-class NodePlots;
 
-/// Shows the nodes of the cluster in a table, and describes the selected one. The map and the plots of the last
-/// minutes have their own tabs.
+/// Shows the nodes of the cluster in a table, and describes the selected one. The map has its own tab.
 class MembersPage : public QWidget
 {
     Q_OBJECT
 
 public:
-    enum Tab : quint8 { TableTab, MapTab, PlotsTab };
+    enum Tab : quint8 { TableTab, MapTab };
 
-    /// recorder and the objects that context refers to must outlive the page.
-    MembersPage(PageContext context, ClusterRecorder &recorder, QWidget *parent = nullptr);
+    /// The objects that context refers to must outlive the page.
+    explicit MembersPage(PageContext context, QWidget *parent = nullptr);
 
     void select(const QString &id); ///< id: a member, from Place::selection.
 
@@ -47,8 +46,7 @@ private:
     void connectSignals();
     void showStatus();
     void showState();
-    void showHistory();
-    void showLoad();
+    void showAge();
     void showProblems();
     void setSelected(const QByteArray &id, SelectedBy selectedBy);
     void showSelected();
@@ -59,7 +57,8 @@ private:
     [[nodiscard]] const MemberStatus *selectedMember() const;
 
     PageContext m_context;
-    ClusterRecorder &m_recorder;
+    MetricsReader m_metrics;
+    QTimer m_ageTimer; ///< Runs while no node can be reached.
     QByteArray m_selectedId{}; ///< Id of the selected member; empty: none.
     bool m_isSelecting = false; ///< The page is updating the selection in its views, so it ignores their signals.
 
@@ -76,8 +75,6 @@ private:
     QTableView *m_table;
     MemberDetail *m_detail;
     QTabWidget *m_tabs;
-    Label *m_loadState;
-    NodePlots *m_plots;
 };
 
 } // namespace nesoi

@@ -46,7 +46,7 @@ namespace
 
 constexpr int nodes = 5;
 constexpr int settledMs = 700; ///< Time for layouts, animations and responses of the nodes.
-constexpr int historyMs = 60'000; ///< The time that the charts show.
+constexpr int historyMs = 20'000; ///< Time for changes to gather, and then for a node to be found dead.
 
 class Photographer
 {
@@ -105,7 +105,7 @@ bool Photographer::prepare()
     m_cluster.startChanges();
     QTest::qWait(historyMs);
     m_fixture.node(nodes - 1).kill();
-    QTest::qWait(historyMs / 4);
+    QTest::qWait(historyMs);
     return true;
 }
 
