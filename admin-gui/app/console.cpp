@@ -151,7 +151,7 @@ void Console::showBadges()
         if (!problem.isProblem())
             continue;
         QStringList pages;
-        for (const AttentionEntry &entry : QList<AttentionEntry>{problem} + problem.others) {
+        const auto count = [&badges, &pages](const AttentionEntry &entry) {
             for (const QByteArray &path : entry.subjects) {
                 // Without its type, an entry leads to the page that lists its resource.
                 const QString page = placeOfEntry({.path = path}).page;
@@ -162,7 +162,10 @@ void Console::showBadges()
                 if (entry.severity == StatusSeverity::Critical) // The most severe entries come first.
                     badges[page].kind = Badge::Kind::Critical;
             }
-        }
+        };
+        count(problem);
+        for (const AttentionEntry &other : problem.others)
+            count(other);
     }
     for (const QString page :
          {pageId::overview, pageId::applications, pageId::services, pageId::webHooks, pageId::tokens, pageId::members})

@@ -75,7 +75,7 @@ Place placeOfEntry(const AttentionEntry &entry)
         return placeOfMember(entry.member());
     if (entry.details.contains(u"rollout_state"))
         return placeOf(path->part(ResourceKind::Rollout));
-    const Place instances{pageId::applications, QString::fromLatin1(entry.path) + QLatin1StringView("/status")};
+    Place instances{pageId::applications, QString::fromLatin1(entry.path) + QLatin1StringView("/status")};
     if (entry.type == VersionRefused && entry.timeIn(u"working_version") > 0)
         return instances;
     if (const auto changedAt = parseTime(detail(u"changed_at")))
