@@ -11,7 +11,6 @@
 
 #include <QFileDialog>
 
-#include <map>
 #include <utility>
 
 namespace nesoi
@@ -157,13 +156,11 @@ void ConnectionControl::useContext(const ContextImport &context, bool isRemember
 {
     m_connector.disconnectFromCluster(); // Otherwise it would keep the token that is in use.
     m_window.clearHistory();
-    std::map<ResourcePath, Draft> kept; // Connecting would discard them.
-    for (const ResourcePath &path : m_drafts.paths())
-        kept.emplace(path, *m_drafts.find(path));
+    for (const ResourcePath &path : m_drafts.paths()) // Connecting would discard them.
+        m_carriedDrafts.emplace(path, *m_drafts.find(path));
     m_drafts.clear();
     m_window.connectTo(context.save(m_settings, isRemembered));
-    for (const auto &[path, draft] : kept)
-        m_drafts.put(path, draft);
+    m_carriedDrafts.clear();
     Q_EMIT m_window.connectionsSaved();
 }
 

@@ -5,6 +5,7 @@
 
 #include "app/connector.h"
 #include "client/transport/clusterclient.h"
+#include "editing/resource/draftstore.h"
 #include "shell/connection/connection.h"
 
 #include <QObject>
@@ -13,7 +14,6 @@ namespace nesoi
 {
 
 class ContextImport;
-class Drafts;
 class MainWindow;
 
 /// Passes connection requests from the window to the client, and the client's state back.
@@ -30,6 +30,8 @@ public:
     /// name, or empty if not yet known.
     [[nodiscard]] static ShownConnection shown(const ConnectionState &state, const Connection &requested,
                                                const QString &cluster, const QDateTime &lastContact);
+    /// Returns the drafts that the connection which is being requested takes along.
+    [[nodiscard]] const DraftsByPath &carriedDrafts() const { return m_carriedDrafts; }
 
 private:
     void signIn(const Connection &connection);
@@ -46,6 +48,7 @@ private:
     MainWindow &m_window;
     ClusterClient &m_client;
     Drafts &m_drafts;
+    DraftsByPath m_carriedDrafts;
     QSettings &m_settings;
     Connector m_connector;
     ConnectionState m_before{};

@@ -127,7 +127,7 @@ void Console::addPages()
 
 void Console::restoreDrafts(const Connection &connection)
 {
-    if (!m_draftStore.setCluster(connection.addresses.join(u' ')))
+    if (!m_draftStore.setCluster(connection.addresses.join(u' '), m_control.carriedDrafts()))
         return;
     const QList<ResourcePath> paths = m_drafts.paths();
     QStringList names;

@@ -51,6 +51,7 @@ class DraftStoreTest : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aCarriedDraftDestroysNoOlderOne();
     void draftsSurviveACrashInAPrivateFile();
     void windowsAndClustersKeepTheirOwnDrafts();
     void reportsThatItCannotWrite();
@@ -127,6 +128,24 @@ void DraftStoreTest::theNextConsoleShowsTheDraftAndSelectsHits()
         QCOMPARE(editor.document().contains("unsent"), !isFirst);
         editor.json().replaceText(applicationBody("shop", "\"unsent\""));
     }
+}
+
+void DraftStoreTest::aCarriedDraftDestroysNoOlderOne()
+{
+    const QTemporaryDir folder;
+    const ResourcePath path = *ResourcePath::parse("/app/shop");
+    const auto textAfterConnecting = [&](const DraftsByPath &carried, bool isSent) {
+        Drafts drafts;
+        DraftStore store(drafts, folder.path());
+        store.setCluster(QStringLiteral("cluster"), carried);
+        QByteArray text = drafts.contains(path) ? drafts.find(path)->text : QByteArray();
+        if (isSent)
+            drafts.clear();
+        return text;
+    };
+    QCOMPARE(textAfterConnecting({{path, Draft{{}, "older"}}}, false), QByteArray("older"));
+    QCOMPARE(textAfterConnecting({{path, Draft{{}, "carried"}}}, true), QByteArray("carried"));
+    QCOMPARE(textAfterConnecting({}, true), QByteArray("older"));
 }
 
 QTEST_MAIN(DraftStoreTest)

@@ -41,20 +41,25 @@ DraftStore::~DraftStore()
     write();
 }
 
-bool DraftStore::setCluster(const QString &key)
+bool DraftStore::setCluster(const QString &key, const DraftsByPath &carried)
 {
     const QByteArray hash = QCryptographicHash::hash(key.toUtf8(), QCryptographicHash::Sha256);
     const QString prefix = QString::fromLatin1(hash.toHex().first(16)) + u'-';
-    if (std::exchange(m_prefix, prefix) == prefix)
+    const bool isSame = std::exchange(m_prefix, prefix) == prefix;
+    if (!isSame) {
+        write();
+        m_lock.reset();
+        m_drafts.clear();
+        m_path = m_folder.filePath(prefix + QUuid::createUuid().toString(QUuid::Id128) + u".json"_s);
+    }
+    for (const auto &[path, draft] : carried)
+        m_drafts.put(path, draft);
+    if (isSame)
         return false;
-    write();
-    m_lock.reset();
-    m_drafts.clear();
-    m_path = m_folder.filePath(prefix + QUuid::createUuid().toString(QUuid::Id128) + u".json"_s);
     const QStringList names = m_folder.entryList({prefix + u"*.json"_s}, QDir::Files, QDir::Time);
     for (const QString &name : names)
         takeOver(m_folder.filePath(name));
-    return !m_drafts.isEmpty();
+    return m_drafts.paths().size() > std::ssize(carried);
 }
 
 /// Leaves the file to a later window if it has a draft for a resource that already has one.

@@ -3,17 +3,20 @@
 
 #pragma once
 
+#include "editing/resource/drafts.h"
+
 #include <QDir>
 #include <QLockFile>
 #include <QObject>
 #include <QTimer>
 
+#include <map>
 #include <optional>
 
 namespace nesoi
 {
 
-class Drafts;
+using DraftsByPath = std::map<ResourcePath, Draft>;
 
 /// Keeps the drafts of a window in a file, so that they survive the end of the program, also a crash.
 ///
@@ -29,7 +32,8 @@ public:
 
     /// Replaces the drafts by those that were left behind for this cluster. Those of the previous cluster stay in their
     /// file. Returns whether it found any. key: any text that stays the same for a cluster.
-    bool setCluster(const QString &key);
+    /// carried: drafts that the user takes along. Older ones for the same resources stay in their files.
+    bool setCluster(const QString &key, const DraftsByPath &carried = {});
 
 Q_SIGNALS:
     void failed(const QString &reason); ///< Emitted once if the file cannot be written.
