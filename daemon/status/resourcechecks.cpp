@@ -308,6 +308,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     qint64 newest = 0;
     qint64 suspected = 0;
     qint64 overdue = 0;
+    qint64 returning = 0; // Overdue hosts that wait for their batch of a rollback
     qint64 overdueSince = m_now;
     std::optional<qint64> heldWith; // The version that instances run from which a restart budget holds this one back.
     const bool isStuck = areTurnsStuck(application);
@@ -340,6 +341,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             if (versions.lateState != LateState::HeldBack && !isKept(path, versions.used)
                 && hasCome(since + outdatedAfterUs, path)) {
                 overdue += std::ssize(hosts);
+                returning += hasCandidate && rollout.base == application.version() ? std::ssize(hosts) : 0;
                 overdueHost = *hosts.begin();
                 overdueSince = std::min(overdueSince, since);
             }
@@ -379,6 +381,8 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     QJsonObject outdated{{u"host"_s, QString::fromLatin1(overdueHost)}};
     if (late.contains(LateState::Waiting))
         outdated[u"waiting"] = late[LateState::Waiting];
+    if (returning > 0)
+        outdated[u"returning"] = returning;
     if (overdue > 0)
         add(StatusType::VersionOutdated, overdue, outdated, overdueSince);
     return entries;

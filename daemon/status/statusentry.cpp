@@ -268,6 +268,9 @@ StatusWording wordingOf(const StatusEntry &entry)
     if (entry.type == StatusType::VersionOutdated && count(u"waiting") >= count(u"count"))
         traits.nextStep = "They catch up in turns, after a rollout with waves or under a restart budget. If this "
                           "lasts, read their logs.";
+    if (entry.type == StatusType::VersionOutdated && count(u"returning") >= count(u"count"))
+        traits.nextStep = "See nesoi instances {path}. A rollback goes in batches, and waits up to its timeout for "
+                          "each instance that is down. If this lasts longer, read their logs.";
     if (entry.type == StatusType::TokenRefused && count(u"expired") == count(u"count"))
         traits.summary = "{count} of {hosts} hosts have expired because their tokens have expired, such as {client}.";
     for (size_t i = 0; entry.type == StatusType::RevertBlocked && i < obstacleSentences.size(); ++i) {

@@ -123,6 +123,18 @@ class Applications(ResourceTest):
         details = self.await_status("version-outdated")["version-outdated"]["details"]
         self.assertEqual((details["count"], details["host"]), (1, "/srv/shop/web4"))
 
+    @needs("faketime")
+    def test_instances_that_still_have_a_candidate_wait_for_the_rollback(self):
+        version = self.start(self.node)["version"]
+        self.register(self.node, "/srv/shop/web2", version)
+        self.register(self.node, "/srv/shop/web1", self.base, refused=refusal(version))
+        self.await_status("rollout-rolled-back")
+        self.node.kill()
+        self.node.start(environment=clock_ahead(70))
+        entry = self.await_status("rollout-rolled-back", "version-outdated")["version-outdated"]
+        self.assertEqual(entry["details"], {"count": 1, "instances": 4, "host": "/srv/shop/web2", "returning": 1})
+        self.assertIn("A rollback goes in batches", entry["next_step"])
+
     def test_attributes_of_another_shape_or_another_token_do_not_count(self):
         for number, odd in enumerate([7, ["/app/shop"], {"/app/shop": "v2"}, {"/app/shop": {"version": []}}]):
             self.node.put(f"/srv/odd/h{number}", {"endpoints": {}, "using": odd, "refused": odd})
