@@ -36,9 +36,9 @@
 #ifdef NESOI_SYSTEMD
 #include <systemd/sd-daemon.h>
 #endif
-#include <dlfcn.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 using namespace nesoi;
@@ -300,11 +300,9 @@ struct NodeApplication : QCoreApplication {
 /// the work of that thread waits or times out.
 extern "C" Q_DECL_EXPORT int eventfd(unsigned int count, int flags) noexcept
 {
-    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): dlsym() knows no types.
-    static const auto create = reinterpret_cast<int (*)(unsigned int, int)>(dlsym(RTLD_NEXT, "eventfd"));
     const bool isMainThread = gettid() == getpid(); // It needs descriptors of this kind only to start the node.
     for (int attempt = 0;; ++attempt) {
-        const int descriptor = create(count, flags);
+        const auto descriptor = static_cast<int>(syscall(SYS_eventfd2, count, flags));
         if (descriptor >= 0 || isMainThread || (errno != EMFILE && errno != ENFILE))
             return descriptor;
         if (attempt == 0)
