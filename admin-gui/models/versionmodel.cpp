@@ -4,6 +4,7 @@
 #include "models/versionmodel.h"
 
 #include "client/catalog/rowparser.h"
+#include "client/transport/timeparser.h"
 #include "config/values/secretreferences.h"
 #include "models/hostmodel.h"
 #include "models/statustexts.h"
@@ -81,7 +82,8 @@ std::optional<ShownVersion> parseVersion(const QJsonObject &object)
                         object["emergency"_L1].toBool(),
                         object["urgent"_L1].toBool(),
                         object["untested"_L1].toBool(),
-                        object["revert"_L1].toBool()};
+                        object["revert"_L1].toBool(),
+                        parseTime(object["reverted_at"_L1].toString().toLatin1()).value_or(change->updatedAt)};
 }
 
 /// Returns who has done what the row says.
@@ -138,8 +140,8 @@ VersionModel::VersionModel(QObject *parent)
     const auto resource = [](const ShownVersion &row) {
         return QString::fromLatin1((row.rollout ? row.path.subject() : row.path).text());
     };
-    addColumn({QT_TR_NOOP("Time"), [](const ShownVersion &row) { return shortTimeText(row.updatedAt); },
-               &ShownVersion::updatedAt, [](const ShownVersion &row) { return timeText(row.updatedAt); }});
+    addColumn({QT_TR_NOOP("Time"), [](const ShownVersion &row) { return shortTimeText(row.writtenAt); },
+               &ShownVersion::updatedAt, [](const ShownVersion &row) { return timeText(row.writtenAt); }});
     addColumn({QT_TR_NOOP("Resource"), resource});
     addColumn({QT_TR_NOOP("Change"), changeText});
     const auto author = [](const ShownVersion &row) {

@@ -43,6 +43,7 @@ struct ShownVersion : ChangeEvent {
     bool isUrgent = false; ///< The emergency was an urgent rollout.
     bool isUntested = false; ///< No instance has tried the change, although a policy applies.
     bool isRevert = false; ///< The leader has stored an earlier version again.
+    qint64 writtenAt = 0; ///< It differs from updatedAt only for a revert, which is dated back.
 
     /// Returns the ETag of the text that a user wants back: this one, or the one that was deleted.
     [[nodiscard]] const QByteArray &restorable() const { return kind == Kind::Deleted ? replaces : etag; }

@@ -97,8 +97,8 @@ std::vector<std::string> originOf(const ConfigValue &entry)
 {
     const std::string &client = entry.at("by").text;
     const std::string &time = entry.at("updated_at").text;
-    return {shortTime(time), shownVersion(time, versionName(entry.at("etag").text).value_or("?")),
-            client.empty() ? "unknown" : client};
+    return {shortTime(flagMember(entry, "revert") ? entry.at("reverted_at").text : time),
+            shownVersion(time, versionName(entry.at("etag").text).value_or("?")), client.empty() ? "unknown" : client};
 }
 
 std::string HistoryCommand::listPath(const std::string &parameters) const

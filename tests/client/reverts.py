@@ -96,6 +96,8 @@ class Reverts(PolicyTest):
         self.await_starts(HOSTS[1:], "good", "bad", "good")
         self.assertRegex(self.nesoi_as("dev", "history", "/app/shop"),
                          r"automatic revert.*3 of 3 instances have refused the version .* by admin \(cause: exit\)")
+        reverted_at = self.node.get("/app/shop/history")[0]["reverted_at"].partition(".")[0]
+        self.assertRegex(self.nesoi_as("dev", "history", "/app/shop"), f"{reverted_at}.*automatic revert")
         self.assertIn("1 unchanged", self.nesoi_as("admin", "apply", self.git))
         undo = self.call(self.node, "undo", "/app/shop", "--rollout", environment={"NESOI_TOKEN": self.secrets["dev"]})
         self.assertIn("already been reverted", undo.stderr)

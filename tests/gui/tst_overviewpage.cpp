@@ -169,6 +169,8 @@ void OverviewPageTest::revertLeadsToTheRefusedChange()
     const VersionList &versions = window.findChild<ChangesPage *>()->versions();
     QTRY_COMPARE(versions.currentIndex().row(), 1);
     QCOMPARE(versions.rows().index(0, VersionModel::What).data().toString(), u"reverted automatically"_s);
+    QVERIFY(versions.version(0).writtenAt > versions.version(0).updatedAt);
+    QCOMPARE(versions.version(1).writtenAt, versions.version(1).updatedAt);
     fixture.picture(u"changes-revert"_s);
 }
 
