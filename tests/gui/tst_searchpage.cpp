@@ -204,7 +204,10 @@ void SearchPageTest::saysThatATokenReadsOnlyAPart()
     const RequestHandle handle = fixture.client.send(request, this, [&secret](const ApiResponse &response) {
         secret = QJsonDocument::fromJson(response.body)["token"_L1].toString().toLatin1();
     });
-    QVERIFY(waitFor([&] { return !secret.isEmpty(); }));
+    const RequestHandle creation = fixture.client.send(
+        ApiRequest::create(*ResourcePath::applications().member("shop"), applicationBody("shop", R"({"db": "db2"})")),
+        this, [](const ApiResponse &) {});
+    QVERIFY(waitFor([&] { return !secret.isEmpty() && fixture.catalog.applications().size() == 1; }));
     fixture.client.connectTo({fixture.address()}, {.token = secret});
     QVERIFY(waitFor([&] { return fixture.client.isOnline() && fixture.client.ownToken(); }));
     fixture.page = new SearchPage(fixture.context);
@@ -213,6 +216,7 @@ void SearchPageTest::saysThatATokenReadsOnlyAPart()
     QVERIFY(fixture.page->findChild<QLabel *>(u"rightsNotice"_s)->isVisible());
     QCOMPARE(fixture.page->findChild<QLabel *>(u"title"_s)->text(),
              u"No resource that you have permission to read contains “db1”"_s);
+    QVERIFY(fixture.search(u"db2"_s, 1) && !fixture.page->findChild<QPushButton *>(u"replace"_s)->isEnabled());
 }
 
 void SearchPageTest::opensAMatchAndReturns()

@@ -131,6 +131,7 @@ void SearchPage::connectSignals()
     connect(m_job, &SearchJob::progressed, m_hits, &HitModel::add);
     connect(m_job, &SearchJob::progressed, this, &SearchPage::showState);
     connect(m_hits, &HitModel::dataChanged, this, &SearchPage::showState);
+    connect(&m_context.client, &ClusterClient::rightsChanged, this, &SearchPage::showState);
     connect(&m_context.client, &ClusterClient::clusterLeft, this, [this] {
         m_searched = {};
         m_job->cancel();
@@ -239,7 +240,7 @@ void SearchPage::showState()
     //: Button: stops a search.
     m_search->setText(isSearching ? tr("&Stop") : tr("&Search"));
     m_replace->setText(chosen > 0 ? tr("&Replace %Ln hit(s)…", nullptr, chosen) : tr("&Replace…"));
-    m_replace->setEnabled(chosen > 0 && !isSearching && query() == m_searched);
+    m_replace->setEnabled(chosen > 0 && !isSearching && query() == m_searched && m_context.client.mayWriteSome("/"));
     m_all->setChecked(chosen == m_hits->count(&SearchHit::isReplaceable));
     m_all->setVisible(isAny);
     m_secrets->setVisible(isAny);
