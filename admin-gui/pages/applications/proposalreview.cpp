@@ -130,6 +130,8 @@ QString ProposalReview::describe(const ApiWarning &warning)
     if (warning.is("new-pins"))
         return tr("The change pins values that %1 has stored for these secrets: %2.")
             .arg(QString::fromStdString(warning.fields.at("by").text), names);
+    if (warning.is("no-instances") && flagMember(warning.fields, "fails"))
+        return tr("No instance can try the change now, so it fails if it is approved. Wait until one is back.");
     if (warning.is("no-instances"))
         return tr("No instance could try the change when it was proposed.");
     return warning.is("refused-base") ? PlanEffects::refusedBaseText() : QString::fromStdString(warning.text);

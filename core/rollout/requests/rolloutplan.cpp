@@ -36,10 +36,13 @@ Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped
     SomeNames<10> names;
     for (const RolloutHost &host : skipped)
         names.add(toByteArray((host.path + ' ').append(host.cause.row().predicate)));
+    const bool hasExpired
+        = std::ranges::any_of(skipped, [](const auto &host) { return host.cause == HostCause::Dead; });
     Problem problem{409, "no-instances",
                     "Nothing was changed, because no instance " + what + " could try the change"
                         + (names.isEmpty() ? "" : " (" + names.toText() + ')')
-                        + ": start one with `nesoi run --app NAME --srv SERVICE`, or "};
+                        + (hasExpired ? ": see `nesoi instances` and bring one back, or "
+                                      : ": start one with `nesoi run --app NAME --srv SERVICE`, or ")};
     if (policy && policy->forbidsUntested) {
         problem.detail
             += "write it with --emergency --reason TEXT. The policy \"" + policy->name + "\" forbids untested changes.";

@@ -7,6 +7,7 @@
 #include "rollout/instances/instances.h"
 #include "rollout/requests/reviews.h"
 #include "rollout/requests/rolloutplan.h"
+#include "rollout/requests/startrequest.h"
 #include "secrets/pins.h"
 #include "secrets/secretversion.h"
 
@@ -42,6 +43,26 @@ ApiWarnings warnOfDisabledHosts(const Store &store, const IsHostAlive &isAlive, 
         return {};
     return {warningWithNames("disabled-hosts",
                              "These instances are out of service, and get the change without trying it: ", hosts)};
+}
+
+/// Plans the rollout as the leader will, because a proposal that cannot start is lost with its approvals.
+ApiWarnings warnOfFailingStart(const Store &store, const IsHostAlive &isAlive, const Record &record)
+{
+    const auto proposal = RolloutProposal::parse(record);
+    const RecordPointer base = store.find(record.path().subject());
+    if (!proposal || !base || proposal->base != base->version())
+        return {};
+    const auto options = RolloutOptions::parse(proposal->options);
+    if (!options)
+        return {};
+    const auto plan
+        = draftRollout(store, isAlive, {base, proposal->candidate, *options},
+                       {.client = proposal->client, .reason = proposal->reason, .person = proposal->person});
+    if (plan || !plan.error().is("no-instances") || mayStoreUntested(*options, plan.error()))
+        return {};
+    return {ApiWarning::of("no-instances",
+                           "No instance can try the change now, so it fails if it is approved. Wait until one is back.")
+                .with("fails", jsonBoolean(true))};
 }
 
 /// Says who has stored the values, because no difference shows them.
@@ -85,6 +106,7 @@ ApiWarnings warnReviewer(const NodeContext &node, const TokenPointer &access, co
     ApiWarnings warnings = warnOfAuthor(node.store, proposal);
     if (!access || mayReview(node.store, *access, proposal.path().subject()))
         std::ranges::move(warnOfNewPins(node.store, proposal), std::back_inserter(warnings));
+    std::ranges::move(warnOfFailingStart(node.store, isAlive, proposal), std::back_inserter(warnings));
     std::ranges::move(warnOfDisabledHosts(node.store, isAlive, proposal), std::back_inserter(warnings));
     std::ranges::move(warnOfLastInstances(node.store, isAlive, proposal), std::back_inserter(warnings));
     return warnings;

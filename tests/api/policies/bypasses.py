@@ -76,6 +76,19 @@ class Bypasses(PolicyTest):
         self.assertEqual(self.counts(), {"untested": 1})
         self.assertIn("nesoi enable /srv/shop/web4", self.run_as("admin", "token", "revoke", "web"))
 
+    def test_an_approver_is_warned_while_no_instance_can_try_the_change(self):
+        def warnings() -> str:
+            return self.ask("dev", 200, "GET", PROPOSAL).fields.get("Nesoi-Warning", "")
+
+        self.protect(approvals=1)
+        self.propose()
+        self.assertEqual(warnings(), "")
+        for number in range(1, 5):
+            self.register(self.node, f"/srv/shop/web{number}", self.base, ttl=0.1)
+        eventually("the proposal has a warning", lambda: "fails if it is approved" in warnings())
+        self.assertRegex(self.run_as("dev", "approve", SHOP, "--yes", code=1), "fails if it is approved")
+        self.assertIn("bring one back", self.await_record(PROPOSAL, state="failed")["detail"])
+
     def test_force_and_an_import_bypass_a_floor(self):
         self.protect(covers="/srv/shop", floor="75%")
         self.run_as("admin", "disable", "/srv/shop/web1")
