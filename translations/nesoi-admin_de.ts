@@ -2185,8 +2185,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ihre letzte Bearbeitung für „%1“ in %2 wurde nicht übernommen</translation>
     </message>
     <message>
-        <source>It could not become a patch.</source>
-        <translation>Sie ließ sich nicht in einen Patch umwandeln.</translation>
+        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
+        <translation>Sie ließ sich nicht in einen Patch umwandeln. Prüfen Sie im Entwurf, was Sie vor dem Fehler eingegeben haben.</translation>
     </message>
     <message>
         <source>Copy the text</source>
@@ -4383,12 +4383,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
-        <translation>Ihr Token darf nicht alle Hosts lesen, deshalb ist nicht bekannt, welche Instanzen betroffen sind.</translation>
+        <source>Your token does not have permission to read all hosts, so this review may miss instances.</source>
+        <translation>Ihr Token darf nicht alle Hosts lesen, deshalb können in dieser Prüfung Instanzen fehlen.</translation>
     </message>
     <message>
-        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
-        <translation>Die Hosts werden noch gelesen, deshalb ist noch nicht bekannt, welche Instanzen betroffen sind.</translation>
+        <source>The hosts are still being read, so this review may miss instances.</source>
+        <translation>Die Hosts werden noch gelesen, deshalb können in dieser Prüfung Instanzen fehlen.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln running instance(s) affected: %1</source>
@@ -5240,6 +5240,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance can try these patches: %1.</source>
         <translation>Keine Instanz kann diese Patches ausprobieren: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try the change now, so it fails if it is approved. Wait until one is back.</source>
+        <translation>Zurzeit kann keine Instanz die Änderung ausprobieren, deshalb scheitert sie, wenn sie genehmigt wird. Warten Sie, bis wieder eine läuft.</translation>
     </message>
     <message>
         <source>No instance could try the change when it was proposed.</source>

@@ -2185,8 +2185,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Your last edit for “%1” in %2 was not kept</translation>
     </message>
     <message>
-        <source>It could not become a patch.</source>
-        <translation>It could not become a patch.</translation>
+        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
+        <translation>It could not become a patch. Check the draft for what you typed before the error.</translation>
     </message>
     <message>
         <source>Copy the text</source>
@@ -4383,12 +4383,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
-        <translation>Your token does not have permission to read all hosts, so it is not known which instances are affected.</translation>
+        <source>Your token does not have permission to read all hosts, so this review may miss instances.</source>
+        <translation>Your token does not have permission to read all hosts, so this review may miss instances.</translation>
     </message>
     <message>
-        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
-        <translation>The hosts are still being read, so it is not known yet which instances are affected.</translation>
+        <source>The hosts are still being read, so this review may miss instances.</source>
+        <translation>The hosts are still being read, so this review may miss instances.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln running instance(s) affected: %1</source>
@@ -5240,6 +5240,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance can try these patches: %1.</source>
         <translation>No instance can try these patches: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try the change now, so it fails if it is approved. Wait until one is back.</source>
+        <translation>No instance can try the change now, so it fails if it is approved. Wait until one is back.</translation>
     </message>
     <message>
         <source>No instance could try the change when it was proposed.</source>

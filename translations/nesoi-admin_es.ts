@@ -2185,8 +2185,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>No se conservó su última edición para «%1» en %2</translation>
     </message>
     <message>
-        <source>It could not become a patch.</source>
-        <translation>No se pudo convertir en un parche.</translation>
+        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
+        <translation>No se pudo convertir en un parche. Compruebe en el borrador lo que escribió antes del error.</translation>
     </message>
     <message>
         <source>Copy the text</source>
@@ -4383,12 +4383,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
-        <translation>Su token no permite leer todos los hosts, así que no se sabe qué instancias se ven afectadas.</translation>
+        <source>Your token does not have permission to read all hosts, so this review may miss instances.</source>
+        <translation>Su token no permite leer todos los hosts, así que pueden faltar instancias en esta revisión.</translation>
     </message>
     <message>
-        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
-        <translation>Todavía se están leyendo los hosts, así que aún no se sabe qué instancias se ven afectadas.</translation>
+        <source>The hosts are still being read, so this review may miss instances.</source>
+        <translation>Todavía se están leyendo los hosts, así que pueden faltar instancias en esta revisión.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln running instance(s) affected: %1</source>
@@ -5240,6 +5240,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance can try these patches: %1.</source>
         <translation>Ninguna instancia puede probar estos parches: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try the change now, so it fails if it is approved. Wait until one is back.</source>
+        <translation>Ahora ninguna instancia puede probar el cambio, así que fallará si se aprueba. Espere a que vuelva alguna.</translation>
     </message>
     <message>
         <source>No instance could try the change when it was proposed.</source>

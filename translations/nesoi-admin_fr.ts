@@ -2185,8 +2185,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Votre dernière modification pour «&#xa0;%1&#xa0;» dans %2 n’a pas été conservée</translation>
     </message>
     <message>
-        <source>It could not become a patch.</source>
-        <translation>Elle n’a pas pu être convertie en patch.</translation>
+        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
+        <translation>Elle n’a pas pu être convertie en patch. Vérifiez dans le brouillon ce que vous avez saisi avant l’erreur.</translation>
     </message>
     <message>
         <source>Copy the text</source>
@@ -4383,12 +4383,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
-        <translation>Votre jeton ne permet pas de lire tous les hôtes, les instances concernées sont donc inconnues.</translation>
+        <source>Your token does not have permission to read all hosts, so this review may miss instances.</source>
+        <translation>Votre jeton ne permet pas de lire tous les hôtes, des instances peuvent donc manquer ici.</translation>
     </message>
     <message>
-        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
-        <translation>La lecture des hôtes est en cours, les instances concernées ne sont donc pas encore connues.</translation>
+        <source>The hosts are still being read, so this review may miss instances.</source>
+        <translation>La lecture des hôtes est en cours, des instances peuvent donc manquer ici.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln running instance(s) affected: %1</source>
@@ -5240,6 +5240,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance can try these patches: %1.</source>
         <translation>Aucune instance ne peut essayer ces patchs&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try the change now, so it fails if it is approved. Wait until one is back.</source>
+        <translation>Aucune instance ne peut essayer la modification pour le moment, elle échouera donc si elle est approuvée. Attendez le retour d’une instance.</translation>
     </message>
     <message>
         <source>No instance could try the change when it was proposed.</source>

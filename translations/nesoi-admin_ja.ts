@@ -2164,8 +2164,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%2 の「%1」に対する最後の編集は保持されませんでした</translation>
     </message>
     <message>
-        <source>It could not become a patch.</source>
-        <translation>パッチに変換できませんでした。</translation>
+        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
+        <translation>パッチに変換できませんでした。エラーの前に入力した内容を下書きで確認してください。</translation>
     </message>
     <message>
         <source>Copy the text</source>
@@ -4319,12 +4319,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
-        <translation>お使いのトークンでは読み取れないホストがあるため、影響を受けるインスタンスは不明です。</translation>
+        <source>Your token does not have permission to read all hosts, so this review may miss instances.</source>
+        <translation>お使いのトークンでは読み取れないホストがあるため、ここに表示されないインスタンスがある可能性があります。</translation>
     </message>
     <message>
-        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
-        <translation>ホストを読み込み中のため、影響を受けるインスタンスはまだ不明です。</translation>
+        <source>The hosts are still being read, so this review may miss instances.</source>
+        <translation>ホストを読み込み中のため、ここに表示されないインスタンスがある可能性があります。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln running instance(s) affected: %1</source>
@@ -5159,6 +5159,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance can try these patches: %1.</source>
         <translation>次のパッチを試せるインスタンスがありません: %1。</translation>
+    </message>
+    <message>
+        <source>No instance can try the change now, so it fails if it is approved. Wait until one is back.</source>
+        <translation>現在この変更を試せるインスタンスがないため、承認すると失敗します。インスタンスが復帰するまでお待ちください。</translation>
     </message>
     <message>
         <source>No instance could try the change when it was proposed.</source>

@@ -2185,8 +2185,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Din senaste redigering för ”%1” i %2 behölls inte</translation>
     </message>
     <message>
-        <source>It could not become a patch.</source>
-        <translation>Den kunde inte göras om till en patch.</translation>
+        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
+        <translation>Den kunde inte göras om till en patch. Kontrollera i utkastet vad du skrev före felet.</translation>
     </message>
     <message>
         <source>Copy the text</source>
@@ -4383,12 +4383,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
-        <translation>Din token får inte läsa alla värdar, så det är okänt vilka instanser som påverkas.</translation>
+        <source>Your token does not have permission to read all hosts, so this review may miss instances.</source>
+        <translation>Din token får inte läsa alla värdar, så instanser kan saknas i denna granskning.</translation>
     </message>
     <message>
-        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
-        <translation>Värdarna läses fortfarande in, så det är ännu okänt vilka instanser som påverkas.</translation>
+        <source>The hosts are still being read, so this review may miss instances.</source>
+        <translation>Värdarna läses fortfarande in, så instanser kan saknas i denna granskning.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln running instance(s) affected: %1</source>
@@ -5240,6 +5240,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance can try these patches: %1.</source>
         <translation>Ingen instans kan prova dessa patchar: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try the change now, so it fails if it is approved. Wait until one is back.</source>
+        <translation>Ingen instans kan prova ändringen just nu, så den misslyckas om den godkänns. Vänta tills någon är tillbaka.</translation>
     </message>
     <message>
         <source>No instance could try the change when it was proposed.</source>

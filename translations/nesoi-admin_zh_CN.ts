@@ -2164,8 +2164,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>您在 %2 中对“%1”的最后一次编辑未被保留</translation>
     </message>
     <message>
-        <source>It could not become a patch.</source>
-        <translation>它无法转换为补丁。</translation>
+        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
+        <translation>它无法转换为补丁。请在草稿中检查您在出错前输入的内容。</translation>
     </message>
     <message>
         <source>Copy the text</source>
@@ -4319,12 +4319,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>Your token does not have permission to read all hosts, so it is not known which instances are affected.</source>
-        <translation>您的令牌无权读取全部主机，因此无法确定哪些实例受影响。</translation>
+        <source>Your token does not have permission to read all hosts, so this review may miss instances.</source>
+        <translation>您的令牌无权读取全部主机，因此此处可能遗漏部分实例。</translation>
     </message>
     <message>
-        <source>The hosts are still being read, so it is not known yet which instances are affected.</source>
-        <translation>仍在读取主机，因此尚无法确定哪些实例受影响。</translation>
+        <source>The hosts are still being read, so this review may miss instances.</source>
+        <translation>仍在读取主机，因此此处可能遗漏部分实例。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln running instance(s) affected: %1</source>
@@ -5159,6 +5159,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance can try these patches: %1.</source>
         <translation>没有实例可以试用这些补丁：%1。</translation>
+    </message>
+    <message>
+        <source>No instance can try the change now, so it fails if it is approved. Wait until one is back.</source>
+        <translation>目前没有实例可以试用此更改，因此批准后它会失败。请等待有实例恢复。</translation>
     </message>
     <message>
         <source>No instance could try the change when it was proposed.</source>

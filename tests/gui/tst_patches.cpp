@@ -235,9 +235,10 @@ void PatchesTest::anEditThatNoPatchCanHoldIsNotLostSilently()
     const QByteArray impossible = "a: 2\nb: null\n";
     f.file().replaceText(impossible);
     QTRY_VERIFY(f.file().message().contains(u"“b”"_s));
-    QVERIFY(f.editor->isEdited() && !f.editor->isValid());
+    QVERIFY(f.editor->isEdited() && !f.editor->isValid() && !f.selector().isEnabled());
     takePicture(f.window, u"patch-refused"_s);
     f.editor->discard();
+    QVERIFY(f.selector().isEnabled());
     QCOMPARE(f.file().text(), "a: 2\nb: 1\n"_ba);
     QVERIFY(!f.editor->isEdited() && f.bannerTexts().isEmpty());
 

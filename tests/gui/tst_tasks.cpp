@@ -271,7 +271,9 @@ void TasksTest::undoTheCauseOfAnOutage()
 {
     const QByteArray file = "/app/shop/config?format=yaml";
     ConsoleFixture fixture;
-    QVERIFY(fixture.startNodes(1) && fixture.put(file, "max: 20\n") && fixture.put("/srv/mail/mx1", hostBody("mx1")));
+    QVERIFY(fixture.startNodes(1)
+            && fixture.put("/app/shop", R"({"name": "shop", "config": {}, "for": {"web1": {"a": 1}}})"));
+    QVERIFY(fixture.put(file, "max: 20\n") && fixture.put("/srv/mail/mx1", hostBody("mx1")));
     RestClient rest(fixture.node(0).port());
     const QStringList check{u"--check-command"_s, u"grep -q 20 shop.conf"_s, u"--ttl"_s, u"2"_s};
     const RunningInstance first(fixture.node(0).port(), u"web1"_s, check);
@@ -326,6 +328,7 @@ void TasksTest::undoTheCauseOfAnOutage()
     onCall.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
     QVERIFY(onCall.click(u"undoChanges"_s) && PlanReview(window).canSend());
     QVERIFY(PlanReview(window).text().contains(u"Unhealthy instances get this change"));
+    QVERIFY(!PlanReview(window).text().contains(u"No running instance has the name"));
     takePictureOfDialog(u"task-outage-protected"_s);
     QVERIFY(onCall.click(u"send"_s));
     QCOMPARE(onCall.clicks(), 3);

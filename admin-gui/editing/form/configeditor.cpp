@@ -218,6 +218,7 @@ void ConfigEditor::setPatchEdit(PatchEdit edit)
 {
     const bool wasHolding = holdsText();
     m_patchEdit = std::move(edit);
+    m_patchBar->setEnabled(!holdsText()); // Another choice would drop the text.
     if (holdsText() != wasHolding)
         Q_EMIT holdingChanged();
 }

@@ -104,8 +104,8 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
         if (!changesApplication(item))
             continue;
         m_instances.insert(item.path.name().toByteArray(), {});
-        const AttentionEntry *entry = status.worstOf(item.path.text());
-        m_hasUnhealthy |= entry && entry->isOneOf({StatusType::ServiceUnhealthy, StatusType::InstancesUnhealthy});
+        for (const AttentionEntry &entry : status.entriesOf(item.path.text()))
+            m_hasUnhealthy |= entry.isOneOf({StatusType::ServiceUnhealthy, StatusType::InstancesUnhealthy});
     }
     const SortedTable<HostRow> &hosts = target.catalog.hosts();
     for (qsizetype row = 0; row < hosts.size() && !m_instances.isEmpty(); ++row) {
@@ -115,10 +115,9 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
         }
     }
     if (target.client.readable("/srv") != Readable::All)
-        m_gap = tr(
-            "Your token does not have permission to read all hosts, so it is not known which instances are affected.");
+        m_gap = tr("Your token does not have permission to read all hosts, so this review may miss instances.");
     else if (!target.catalog.progress().isComplete)
-        m_gap = tr("The hosts are still being read, so it is not known yet which instances are affected.");
+        m_gap = tr("The hosts are still being read, so this review may miss instances.");
 }
 
 QByteArrayList PlanEffects::labels() const
@@ -250,7 +249,7 @@ QStringList PlanEffects::patchWarnings(const PlanItem &item) const
             //: Do not translate “config”.
             warnings
                 << tr("The patch “%1” adds a key “config”. Write its keys without “config” around them.").arg(name);
-        if (m_gap.isEmpty() && std::ranges::none_of(instances, getsIt))
+        if (m_gap.isEmpty() && !m_hasUnhealthy && std::ranges::none_of(instances, getsIt))
             warnings << tr("No running instance has the name or the label “%1”.").arg(name);
     }
     return warnings;

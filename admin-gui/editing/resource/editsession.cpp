@@ -265,10 +265,11 @@ void EditSession::offerDroppedText(const QString &label, const QByteArray &text)
     //: %1: a label of instances. %2: path of an application.
     const QString title = tr("Your last edit for “%1” in %2 was not kept");
     const auto copy = [text] { QGuiApplication::clipboard()->setText(QString::fromUtf8(text)); };
-    m_context.banners.post({.severity = Banner::Severity::Warning,
-                            .text = title.arg(label, QString::fromLatin1(m_state.path->text())),
-                            .reason = tr("It could not become a patch."),
-                            .actions = {{tr("Copy the text"), copy}}});
+    m_context.banners.post(
+        {.severity = Banner::Severity::Warning,
+         .text = title.arg(label, QString::fromLatin1(m_state.path->text())),
+         .reason = tr("It could not become a patch. Check the draft for what you typed before the error."),
+         .actions = {{tr("Copy the text"), copy}}});
 }
 
 QStringList EditSession::leftOut() const
