@@ -100,7 +100,9 @@ class ProxyTests:
             node.await_certificate()
         start = self.shell("openssl x509 -in node1/cert.pem -noout -startdate").strip().partition("=")[2]
         offset = ssl.cert_time_to_seconds(start) + 86400 - int(time.time())  # They are valid at that time.
-        self.use_new_proxy(released / "ca.pem", **clock_ahead(0) | {"FAKETIME": f"{offset:+}"})
+        clock = clock_ahead(0) | {"FAKETIME": f"{offset:+}"}
+        clock["LD_PRELOAD"] += " libc.so.6"  # For its malloc(). Debian 13's HAProxy hangs with jemalloc and faketime.
+        self.use_new_proxy(released / "ca.pem", **clock)
         self.assertEqual(self.put_shop(1).status, 201)
 
     def test_links_lead_through_the_proxy(self):
