@@ -64,7 +64,7 @@ private:
     static void apply(const Settings &settings)
     {
         setrlimit(RLIMIT_CORE, &settings.limit);
-        if (const int file = open(filterFile, O_WRONLY | O_CLOEXEC); file >= 0) {
+        if (const int file = ::open(filterFile, O_WRONLY | O_CLOEXEC); file >= 0) {
             [[maybe_unused]] const ssize_t written = write(file, settings.filter.data(), settings.filter.size());
             close(file);
         }
