@@ -56,7 +56,7 @@ struct Read {
     /// If set, this is a blocking query of Consul's API, and only `path` and `access` count besides it.
     std::shared_ptr<const ConsulQuery> consul{};
     QByteArray statusOf{}; ///< If set, this is GET /status for the entries below this path, and `path` does not count.
-    bool listsUses = false; ///< Of the status: also the applications of the services that have problems.
+    bool listsUses = false; ///< Of the status: also the applications that have instances.
     std::shared_ptr<InstancePoll> instances{}; ///< If this is set as well, it is GET /instances.
 
     /// Creates a read from a request. Returns a 400 Problem if the query or a condition is invalid.

@@ -10,9 +10,10 @@
 namespace nesoi
 {
 
-void InstanceIndex::put(const Store &store, const ResourcePath &host, const std::optional<Instance> &instance,
-                        QSet<ResourcePath> &concerned)
+QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &host,
+                                      const std::optional<Instance> &instance)
 {
+    QSet<ResourcePath> concerned;
     const QByteArray service = host.collection().text();
     for (const auto &[application, versions] : m_hosts.take(host.text())) {
         auto &services = m_services[application];
@@ -32,7 +33,7 @@ void InstanceIndex::put(const Store &store, const ResourcePath &host, const std:
         concerned.insert(application);
     }
     if (!instance || instance->state == InstanceState::Stopped)
-        return;
+        return concerned;
     for (const auto &[application, versions] : ReportedVersions::parse(instance->attributes())) {
         concerned.insert(application);
         if (!instance->tokenRefusal && !instance->mayRead(store, application))
@@ -45,6 +46,15 @@ void InstanceIndex::put(const Store &store, const ResourcePath &host, const std:
         if (auto names = patchNamesOfOldInstance(*instance->host, application); !names.empty())
             m_oldInstances[application][host.text()] = {std::move(names), patchesOnlyJson(*instance->host)};
     }
+    return concerned;
+}
+
+QByteArrayList InstanceIndex::servicesOf(const ResourcePath &application, const QSet<QByteArray> &among) const
+{
+    const auto used = m_services.value(application);
+    QByteArrayList services = used.size() < among.size() ? used.keys() : among.values();
+    services.removeIf([&](const QByteArray &service) { return !used.contains(service) || !among.contains(service); });
+    return services;
 }
 
 const InstanceIndex::Groups &InstanceIndex::groupsOf(const ResourcePath &application) const

@@ -27,15 +27,17 @@ class InstanceIndex
 public:
     using Groups = std::map<ReportedVersions, std::set<QByteArray>>; ///< With the paths of their hosts. None is empty.
 
-    /// concerned: receives the applications that the instance has named before, or names now.
-    void put(const Store &store, const ResourcePath &host, const std::optional<Instance> &instance,
-             QSet<ResourcePath> &concerned);
+    /// Returns the applications that the instance has named before, or names now.
+    [[nodiscard]] QSet<ResourcePath> put(const Store &store, const ResourcePath &host,
+                                         const std::optional<Instance> &instance);
 
-    /// Returns the paths of the services with instances of the application, in any state but stopped.
-    [[nodiscard]] QByteArrayList servicesOf(const ResourcePath &application) const
+    /// Returns whether a service has instances of the application, in any state but stopped. service: its path.
+    [[nodiscard]] bool isUsedIn(const ResourcePath &application, const QByteArray &service) const
     {
-        return m_services.value(application).keys();
+        return m_services.value(application).contains(service);
     }
+    /// Returns those of these services that the application isUsedIn(). It looks through the smaller of the two sets.
+    [[nodiscard]] QByteArrayList servicesOf(const ResourcePath &application, const QSet<QByteArray> &among) const;
     [[nodiscard]] const Groups &groupsOf(const ResourcePath &application) const;
     [[nodiscard]] std::vector<ResourcePath> applicationsOf(const ResourcePath &host) const; ///< Only of a live host.
     struct FilePatchNames {
@@ -53,7 +55,7 @@ private:
 
     QHash<ResourcePath, QMap<QByteArray, OldInstance>> m_oldInstances;
     QHash<ResourcePath, Groups> m_applications;
-    QHash<ResourcePath, QMap<QByteArray, qint64>> m_services; ///< With the numbers of their instances.
+    QHash<ResourcePath, QHash<QByteArray, qint64>> m_services; ///< With the numbers of their instances.
     QHash<QByteArray, std::vector<std::pair<ResourcePath, ReportedVersions>>> m_hosts; ///< None is empty.
 };
 

@@ -80,6 +80,10 @@ void ResourceChecks::update(std::span<const RecordPointer> changed, qint64 now)
         check(subject);
         m_board.touchInstances(subject);
     }
+    for (const RecordPointer &record : changed) {
+        if (record->pathKind() == ResourceKind::Application)
+            m_board.touchInstancesOfServices(record->path());
+    }
 }
 
 void ResourceChecks::check(const ResourcePath &subject)
@@ -89,7 +93,6 @@ void ResourceChecks::check(const ResourcePath &subject)
         m_board.replace(subject.text(), m_services.check(subject, m_now), m_now);
     } else if (subject.kind() == ResourceKind::Application) {
         m_board.replace(subject.text(), checkApplication(subject), m_now);
-        m_board.setServices(subject.text(), m_instances.servicesOf(subject));
     } else if (subject.kind() == ResourceKind::Policy) {
         m_board.replace(subject.text(), checkPolicy(subject), m_now);
     } else if (subject.kind() == ResourceKind::Token) {
@@ -134,7 +137,7 @@ void ResourceChecks::note(const ResourcePath &path, QSet<ResourcePath> &subjects
         subjects.insert(path.collection());
         return;
     case ResourceKind::Application:
-        for (const QByteArray &service : m_instances.servicesOf(path))
+        for (const QByteArray &service : m_instances.servicesOf(path, m_services.inTrouble()))
             subjects.insert(ResourcePath::restore(ResourceKind::Service, service));
         m_suspects.noteChange(path);
         notePatches(path);
@@ -147,9 +150,13 @@ void ResourceChecks::note(const ResourcePath &path, QSet<ResourcePath> &subjects
 void ResourceChecks::noteInstance(const ResourcePath &host, QSet<ResourcePath> &subjects)
 {
     const auto instance = instanceAt(m_store, std::bind_front(&Liveness::isAlive, &m_liveness), host, m_now);
-    m_instances.put(m_store, host, instance, subjects);
+    const ResourcePath service = host.collection();
+    for (const ResourcePath &application : m_instances.put(m_store, host, instance)) {
+        m_board.setUse(application.text(), service.text(), m_instances.isUsedIn(application, service.text()));
+        subjects.insert(application);
+    }
     m_troubles.put(host, instance);
-    subjects.insert(host.collection());
+    subjects.insert(service);
 }
 
 void ResourceChecks::noteRollout(const ResourcePath &path)

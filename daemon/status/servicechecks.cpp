@@ -81,6 +81,10 @@ ServiceChecks::Entries ServiceChecks::check(const ResourcePath &service, qint64 
          {checkHealth(service, counts, troubles), checkDeparture(service, counts), checkHosts(service, counts),
           checkAbsences(service, counts, troubles), checkConditions(service, counts, troubles), checkReturn(service)})
         entries.insert(entries.end(), some.begin(), some.end());
+    if (troubles.empty() && !m_departures.contains(service))
+        m_inTrouble.remove(service.text());
+    else
+        m_inTrouble.insert(service.text());
     return entries;
 }
 

@@ -34,6 +34,8 @@ public:
     /// Returns the services that need a check because a Recovery has ended.
     [[nodiscard]] QSet<ResourcePath> noteRecovery(qint64 now);
     [[nodiscard]] Entries check(const ResourcePath &service, qint64 now);
+    /// Returns the paths of the services whose entries may name an application, and so depend on its changes.
+    [[nodiscard]] const QSet<QByteArray> &inTrouble() const { return m_inTrouble; }
 
 private:
     using Troubles = std::vector<const TroubleIndex::Trouble *>;
@@ -74,6 +76,7 @@ private:
     const HasCome m_hasCome;
 
     qint64 m_now = 0;
+    QSet<QByteArray> m_inTrouble;
     QHash<ResourcePath, Departure> m_departures; ///< When the host of an instance was last deleted, by service.
     Recovery m_recovery; ///< The last one that has ended.
     QHash<ResourcePath, Return> m_returns; ///< Of the services that still miss hosts after it.

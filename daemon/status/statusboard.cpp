@@ -97,13 +97,35 @@ void StatusBoard::touchInstances(const ResourcePath &subject)
     touch();
 }
 
-void StatusBoard::setServices(const QByteArray &application, const QByteArrayList &services)
+void StatusBoard::touchInstancesOfServices(const ResourcePath &application)
+{
+    const auto used = m_state.services.find(application.text());
+    if (used == m_state.services.end())
+        return;
+    if (used->second.size() > m_instanceRevisions.size())
+        return touchAllInstances();
+    for (const QByteArray &service : used->second)
+        ++m_instanceRevisions.at(::qHash(service) % m_instanceRevisions.size());
+    touch();
+}
+
+void StatusBoard::touchAllInstances()
+{
+    for (std::atomic<quint64> &revision : m_instanceRevisions)
+        ++revision;
+    touch();
+}
+
+void StatusBoard::setUse(const QByteArray &application, const QByteArray &service, bool isUsed)
 {
     const std::lock_guard lock(m_mutex);
-    if (services.isEmpty())
-        m_state.services.remove(application);
+    std::set<QByteArray> &services = m_state.services[application];
+    if (isUsed)
+        services.insert(service);
     else
-        m_state.services.insert(application, services);
+        services.erase(service);
+    if (services.empty())
+        m_state.services.erase(application);
 }
 
 void StatusBoard::setUnhealthy(const QByteArray &service, const UnhealthyInstances &instances)
@@ -124,9 +146,7 @@ void StatusBoard::setGaps(const std::set<StatusGap> &gaps)
     if (m_state.gaps == gaps)
         return;
     m_state.gaps = gaps;
-    for (std::atomic<quint64> &revision : m_instanceRevisions)
-        ++revision;
-    touch();
+    touchAllInstances();
 }
 
 } // namespace nesoi

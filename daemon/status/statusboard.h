@@ -65,7 +65,8 @@ public:
         std::map<Key, Row> rows;
         QHash<QByteArray, InstanceCounts> instances; ///< By the paths of the applications that have any.
         QHash<QByteArray, UnhealthyInstances> unhealthy; ///< By the paths of the services that have any.
-        QHash<QByteArray, QByteArrayList> services; ///< InstanceIndex::servicesOf() the applications that have any.
+        /// The services that each application InstanceIndex::isUsedIn(). None of the sets is empty.
+        std::map<QByteArray, std::set<QByteArray>> services;
         std::set<StatusGap> gaps{StatusGap::NotReady};
     };
 
@@ -89,14 +90,17 @@ public:
     /// entries, each with a StatusEntry::since.
     std::vector<StatusEntry> replace(const QByteArray &source, std::vector<StatusEntry> entries, qint64 now);
     void setInstances(const QByteArray &application, const InstanceCounts &counts);
-    void setServices(const QByteArray &application, const QByteArrayList &services);
+    void setUse(const QByteArray &application, const QByteArray &service, bool isUsed);
     void setUnhealthy(const QByteArray &service, const UnhealthyInstances &instances);
     void setGaps(const std::set<StatusGap> &gaps);
     void touchInstances(const ResourcePath &subject);
+    void touchInstancesOfServices(const ResourcePath &application);
     void touch() const { ++m_revision; } ///< Makes waiting clients look again.
     [[nodiscard]] bool has(const Key &key) const { return m_state.rows.contains(key); }
 
 private:
+    void touchAllInstances();
+
     QHash<QByteArray, std::set<Key>> m_sources;
     mutable std::atomic<quint64> m_revision{0};
     std::array<std::atomic<quint64>, 1024> m_instanceRevisions{}; ///< By the hashes of the subjects.

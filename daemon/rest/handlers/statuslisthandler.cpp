@@ -118,11 +118,11 @@ QJsonArray selectRelated(const StatusBoard::State &state, const Read &read)
     QJsonArray related;
     if (!read.statusOf.startsWith("/app/") || !mayRead(read.access, read.statusOf))
         return related;
-    const QByteArrayList services = state.services.value(read.statusOf);
+    const auto used = state.services.find(read.statusOf);
     for (const auto &[key, row] : state.rows) {
         const StatusEntry &entry = row.entry;
         const bool isRelated
-            = row.related == read.statusOf || std::binary_search(services.begin(), services.end(), entry.path);
+            = row.related == read.statusOf || (used != state.services.end() && used->second.contains(entry.path));
         if (isRelated && traitsOf(entry.type).severity != StatusSeverity::Info && related.size() < read.selection.limit
             && (!read.access || maySeeEntry(*read.access, entry)))
             related.append(QJsonDocument::fromJson(textForReader(row, read)).object());
@@ -130,19 +130,19 @@ QJsonArray selectRelated(const StatusBoard::State &state, const Read &read)
     return related;
 }
 
-/// Returns those of these services in which an application has instances, for each one that the client may read.
-QJsonObject selectUses(const StatusBoard::State &state, const Read &read, const QSet<QByteArray> &services)
+/// Returns each application that has instances and that the client may read, with those of its services that fail.
+QJsonObject selectUses(const StatusBoard::State &state, const Read &read, const QSet<QByteArray> &failing)
 {
-    std::map<QByteArray, QJsonArray> sorted; // A QJsonObject takes keys quickly only in their order.
-    for (auto used = state.services.begin(); !services.isEmpty() && used != state.services.end(); ++used) {
-        for (const QByteArray &service : *used) {
-            if (services.contains(service) && mayRead(read.access, used.key()))
-                sorted[used.key()].append(QString::fromLatin1(service));
+    QJsonObject uses; // It takes keys quickly only in their order.
+    for (const auto &[application, services] : state.services) {
+        QJsonArray paths;
+        for (const QByteArray &service : services) {
+            if (failing.contains(service))
+                paths.append(QString::fromLatin1(service));
         }
+        if (mayRead(read.access, application))
+            uses[QLatin1StringView(application)] = paths;
     }
-    QJsonObject uses;
-    for (const auto &[application, paths] : sorted)
-        uses[QLatin1StringView(application)] = paths;
     return uses;
 }
 

@@ -148,6 +148,30 @@ class States(InstanceTest):
             self.report("mail/m2", "waiting", nesoi_waiting={"/app/shop": "pending"})
             self.assertEqual(waiting.result().json()["counts"], {"serving": 4, "waiting": 1})
 
+    def test_a_long_poll_for_a_healthy_service_ends_when_its_application_changes(self):
+        path = "/instances?path=/srv/shop"
+        before = self.ask("admin", 200, "GET", path)
+        fields = {"If-None-Match": before.fields["ETag"], "Prefer": "wait=60"}
+        with ThreadPoolExecutor() as pool:
+            waiting = pool.submit(self.ask, "admin", 200, "GET", path, fields=fields)
+            self.ask("admin", 304, "GET", path, fields=fields | {"Prefer": "wait=1"})
+            self.node.put("/app/shop", {"config": "new"})
+            self.assertNotEqual(waiting.result().json(), before.json())
+
+    def test_an_application_is_used_until_its_last_instance_has_stopped(self):
+        def uses():
+            return self.node.get("/status?used_in=true")["used_in"].get("/app/mail")
+
+        using = {"/app/mail": self.change(1)}
+        self.assertIsNone(uses())
+        for host in "mail/m1", "post/p1":
+            self.serve(host, using=using)
+        for host in "mail/m1", "post/p1":
+            self.assertEqual(uses(), [])
+            self.report(host, "stopped", using=using)
+            self.ask("admin", 204, "DELETE", f"/srv/{host}")
+        self.assertIsNone(uses())
+
     def test_bad_input_is_refused_or_ignored(self):
         for state in "serving", "silent", "unhealthy", "", 7:
             self.report("mail/m1", state, status=400)
@@ -223,7 +247,7 @@ class Blame(InstanceTest):
         self.report("other/o1", "crashed", "other", using={"/app/mail": self.change(2)})
         self.assertNotIn("/app/mail", str(self.entries()["service-unhealthy"]))
         self.assertNotIn("related", self.node.get("/status?path=/app/mail"))
-        self.assertEqual(self.node.get("/status?used_in=true")["used_in"], {})
+        self.assertEqual(self.node.get("/status?used_in=true")["used_in"], {"/app/shop": []})
         self.assertEqual(self.instances("/app/mail")["down"], [])
 
     def test_creating_an_application_is_untested_only_if_a_live_host_waits_for_it(self):
