@@ -7658,6 +7658,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The version had been healthy, so it gets a second trial.</source>
         <translation>Die Version lief zuvor fehlerfrei und bekommt daher einen zweiten Versuch.</translation>
     </message>
+    <message>
+        <source>No instance is in service.</source>
+        <translation>Keine Instanz ist in Betrieb.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

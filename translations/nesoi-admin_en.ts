@@ -7658,6 +7658,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The version had been healthy, so it gets a second trial.</source>
         <translation>The version had been healthy, so it gets a second trial.</translation>
     </message>
+    <message>
+        <source>No instance is in service.</source>
+        <translation>No instance is in service.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7658,6 +7658,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The version had been healthy, so it gets a second trial.</source>
         <translation>La versión había funcionado bien, así que recibe un segundo intento.</translation>
     </message>
+    <message>
+        <source>No instance is in service.</source>
+        <translation>Ninguna instancia está en servicio.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

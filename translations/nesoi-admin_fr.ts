@@ -7658,6 +7658,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The version had been healthy, so it gets a second trial.</source>
         <translation>La version fonctionnait bien, elle a donc droit à un second essai.</translation>
     </message>
+    <message>
+        <source>No instance is in service.</source>
+        <translation>Aucune instance n’est en service.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

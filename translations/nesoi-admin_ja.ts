@@ -7554,6 +7554,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The version had been healthy, so it gets a second trial.</source>
         <translation>このバージョンは正常に動作していたため、もう一度試されます。</translation>
     </message>
+    <message>
+        <source>No instance is in service.</source>
+        <translation>運用中のインスタンスはありません。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7658,6 +7658,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The version had been healthy, so it gets a second trial.</source>
         <translation>Versionen hade fungerat, så den får ett andra försök.</translation>
     </message>
+    <message>
+        <source>No instance is in service.</source>
+        <translation>Ingen instans är i drift.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7554,6 +7554,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The version had been healthy, so it gets a second trial.</source>
         <translation>该版本此前运行正常，因此会再试一次。</translation>
     </message>
+    <message>
+        <source>No instance is in service.</source>
+        <translation>没有启用中的实例。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -340,7 +340,7 @@ QString StatusTexts::state(const AttentionReport &report, const QByteArray &path
     if (const AttentionEntry *entry = report.worstOf(path))
         return describe(*entry).summary;
     if (report.covers(path))
-        return tr("All is well.");
+        return report.isUnused(path) ? tr("No instance is in service.") : tr("All is well.");
     return report.coversResources() ? tr("The health of its instances is unknown, because this node is too old.")
                                     : caveat(report);
 }

@@ -19,6 +19,7 @@ public:
     ~RunningInstance();
     Q_DISABLE_COPY_MOVE(RunningInstance)
 
+    void stop() { m_process.terminate(); }
     [[nodiscard]] bool hasExited() const { return m_process.state() == QProcess::NotRunning; }
     [[nodiscard]] QByteArray file() const; ///< Returns the configuration file that the program has.
 

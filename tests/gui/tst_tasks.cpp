@@ -134,6 +134,7 @@ private Q_SLOTS:
     void undoACrashAndKeepALaterChange();
     void returnToTheVersionThatWorks();
     void seeAnOutageThatNoChangeHasCaused();
+    void seeThatAllInstancesWereStopped();
     void findARefusedConfigurationByKeyboard();
     void changeAValueForOneSite();
     void copyAnApplicationToProduction();
@@ -423,7 +424,7 @@ void TasksTest::seeAnOutageThatNoChangeHasCaused()
 
     database.reset();
     QTRY_VERIFY(state(0).startsWith(u"0 of 2 healthy"_s) && showsText(window, u"0 of 2 instances healthy"_s));
-    QCOMPARE(state(1), u"All is well."_s);
+    QCOMPARE(state(1), u"No instance is in service."_s);
     const AttentionReport &status = StatusWatch::of(fixture.console().client()).report();
     QCOMPARE(status.worstOf("/app/shop")->severity, StatusSeverity::Critical);
     for (const QString page : {pageId::applications, pageId::services})
@@ -431,6 +432,23 @@ void TasksTest::seeAnOutageThatNoChangeHasCaused()
     QVERIFY(showsText(window, u"Stored version on 2 of 2"_s) && !showsText(window, u"was changed"_s));
     QVERIFY(!button(window, u"restoreWorking"_s) && !button(window, u"Undo…"_s));
     fixture.picture(u"task-outage-application"_s);
+}
+
+void TasksTest::seeThatAllInstancesWereStopped()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/shop/config?format=yaml", "max: 20\n") && fixture.connect());
+    MainWindow &window = fixture.console().window();
+    window.open({pageId::applications, u"/app/shop/status"_s});
+    const QAbstractItemModel &list = *window.findChild<ApplicationList *>()->view().model();
+    const auto state = [&list] { return list.index(0, 0).data(Qt::AccessibleDescriptionRole).toString(); };
+    RunningInstance instance(fixture.node(0).port(), u"web1"_s);
+    QTRY_VERIFY(showsText(window, u"Stored version on 1 of 1"_s));
+    QTRY_COMPARE(state(), u"All is well."_s);
+
+    instance.stop();
+    QTRY_COMPARE(state(), u"No instance is in service."_s);
+    fixture.picture(u"task-stopped-application"_s);
 }
 
 void TasksTest::findARefusedConfigurationByKeyboard()

@@ -54,6 +54,7 @@ void indexEntries(AttentionReport &report, const QJsonObject &usedIn)
 {
     QHash<QByteArray, QByteArrayList> applications; // By their services.
     for (auto application = usedIn.begin(); application != usedIn.end(); ++application) {
+        report.used << application.key().toLatin1();
         const QJsonArray services = application->toArray();
         for (const auto &service : services)
             applications[service.toString().toLatin1()] << application.key().toLatin1();

@@ -73,6 +73,7 @@ struct AttentionReport {
     /// The indexes of the entries, by their subjects.
     QMap<QByteArray, QList<qsizetype>> byPath{};
     bool knowsUses = false; ///< Compat(0.4.0): Such nodes name only the application whose change they suspect.
+    QSet<QByteArray> used{}; ///< The paths of the applications that have instances.
     QList<Gap> gaps{};
     QList<Unhealthy> unhealthy{}; ///< Only in the report of one service.
     QList<InstanceRow> instances{}; ///< Only in the list of instances, like isDown.
@@ -94,6 +95,11 @@ struct AttentionReport {
     [[nodiscard]] bool covers(const QByteArray &path) const
     {
         return coversResources() && (knowsUses || !path.startsWith("/app/"));
+    }
+    /// Returns whether a path that the report covers() is that of an application without instances.
+    [[nodiscard]] bool isUnused(const QByteArray &path) const
+    {
+        return path.startsWith("/app/") && !used.contains(path);
     }
 };
 

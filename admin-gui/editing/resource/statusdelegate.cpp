@@ -49,9 +49,10 @@ void StatusDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelI
         return;
     option->features |= QStyleOptionViewItem::HasDecoration;
     option->decorationSize = QSize(16, 16);
+    const QByteArray path = index.data(TableModel::PathRole).toByteArray();
     if (const AttentionEntry *entry = entryAt(index))
         option->icon = StatusLook::of(*entry).icon;
-    else if (m_status.report().covers(index.data(TableModel::PathRole).toByteArray()))
+    else if (m_status.report().covers(path) && !m_status.report().isUnused(path))
         option->icon = symbol(u"good"_s, Theme::current().good);
     else
         option->icon = symbol(u"idle"_s, Theme::current().mutedText);
