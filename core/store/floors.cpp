@@ -111,6 +111,7 @@ std::vector<RecordPointer> Floors::settle(Now now)
         readPolicies();
     if (now.steady >= m_nextReview) {
         noteChangedTokens();
+        noteCorrectedOrigins();
         for (const auto &[service, time] : m_lastHeld)
             m_noted.try_emplace(service);
     }
@@ -149,6 +150,22 @@ void Floors::noteChangedTokens()
         }
     }
     m_changedTokens.clear();
+}
+
+/// A new node copies the history after the hosts, so it may learn only during a hold how old they are.
+void Floors::noteCorrectedOrigins()
+{
+    const quint64 corrections = m_store.originCorrections();
+    if (std::exchange(m_originCorrections, corrections) == corrections)
+        return;
+    m_claims.clear();
+    m_claimsFrom = unknown;
+    for (const auto &[path, service] : m_services.asKeyValueRange()) {
+        for (const auto &[hostPath, host] : service.hosts.asKeyValueRange()) {
+            if (host.registeredAt != m_store.originOf(*host.record).registeredAt)
+                m_noted[path].push_back(hostPath);
+        }
+    }
 }
 
 /// hosts: those that have changed.

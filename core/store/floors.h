@@ -109,6 +109,7 @@ private:
 
     void readPolicies();
     void noteChangedTokens();
+    void noteCorrectedOrigins();
     void settleService(const ResourcePath &path, std::vector<ResourcePath> hosts, Now now,
                        std::vector<RecordPointer> &relisted);
     [[nodiscard]] std::optional<Host> examine(const ResourcePath &path, Now now) const;
@@ -129,6 +130,7 @@ private:
     /// For each address and port, the latest HostOrigin::endpointsAt and its service. It is kept only during holds.
     QHash<QByteArray, std::pair<qint64, QByteArray>> m_claims;
     qint64 m_claimsFrom = unknown; ///< m_claims lacks the earlier ones.
+    quint64 m_originCorrections = 0; ///< Store::originCorrections() at the last review.
     qint64 m_nextReview = never;
     qint64 m_nextWrites = never;
 };

@@ -37,6 +37,8 @@ void HostOrigins::note(const Record &seen, const Record &current)
         origin = {origin.registeredAt, other.endpointsAt, other.endpoints, true};
     else if (hasSameEndpoints && !origin.hasMoved)
         origin.endpointsAt = std::min(origin.endpointsAt, other.endpointsAt);
+    if (!supersedes(seen, current) && origin != of(current))
+        ++m_corrections;
     m_origins.insert(seen.path(), origin);
 }
 

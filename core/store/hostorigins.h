@@ -16,6 +16,8 @@ struct HostOrigin {
     HybridTime endpointsAt; ///< With its last endpoints. A restart of its instance does not change this.
     QByteArray endpoints; ///< Their endpointsTextOf(); empty if it is too long.
     bool hasMoved = false; ///< It is known not to have had them just before endpointsAt.
+
+    bool operator==(const HostOrigin &) const = default;
 };
 
 /// The HostOrigin of each host. Only a host with several versions needs memory. Not thread-safe.
@@ -26,9 +28,12 @@ public:
     void note(const Record &seen, const Record &current);
     void remove(const ResourcePath &host) { m_origins.remove(host); }
     [[nodiscard]] HostOrigin of(const Record &current) const;
+    /// Returns how often an outdated record has changed an origin.
+    [[nodiscard]] quint64 corrections() const { return m_corrections; }
 
 private:
     QHash<ResourcePath, HostOrigin> m_origins;
+    quint64 m_corrections = 0;
 };
 
 } // namespace nesoi

@@ -160,6 +160,12 @@ HostOrigin Store::originOf(const Record &host) const
     return m_origins.of(host);
 }
 
+quint64 Store::originCorrections() const
+{
+    const std::shared_lock lock(m_mutex);
+    return m_origins.corrections();
+}
+
 Members Store::members(const ResourcePath &path, const Selection &selection) const
 {
     Members members;

@@ -143,6 +143,8 @@ public:
     [[nodiscard]] RecordPointer latestVersionOf(std::string_view secretName) const;
     /// Returns when a host was first registered. host: its current record or tombstone.
     [[nodiscard]] HostOrigin originOf(const Record &host) const;
+    /// Returns a number that differs after an outdated version has changed an originOf(), which no listener hears of.
+    [[nodiscard]] quint64 originCorrections() const;
 
     /// Returns the members of Applications, a Service, Hooks, AllHooks, AllMaintenance or Tokens.
     [[nodiscard]] Members members(const ResourcePath &path, const Selection &selection) const;

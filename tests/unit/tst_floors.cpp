@@ -320,6 +320,23 @@ private Q_SLOTS:
         QCOMPARE(node.held(), "");
     }
 
+    void aHistoryThatArrivesLateCorrectsAHold()
+    {
+        Node earlier("a");
+        earlier.place("/srv/mail/m", "10.0.0.2:80");
+        Node node("");
+        node.pass(second);
+        node.place("/srv/shop/b", "10.0.0.2:80", R"(, "ttl": 1)");
+        node.pass(minute);
+        node.place("/srv/mail/m", "10.0.0.2:80", R"(, "zone": 1)");
+        node.kill("a");
+        QCOMPARE(node.held(), ""); // The host a seems to be in a crash loop, and the address of b seems taken.
+        for (const RecordPointer &old : earlier.store.liveRecords(ResourceKind::Host))
+            node.store.apply(old);
+        node.pass(second);
+        QCOMPARE(node.held(), "ab");
+    }
+
     void aCrashLoopDoesNotBreakTheFloor()
     {
         Node node("abc");
