@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-# nesoi, the client for application hosts and containers. It needs no Qt, and of core only result.h and config.
+# nesoi, the client for application hosts and containers. It needs no Qt, and of core only result.h and common.
 
 # The decisions of `nesoi run`. The simulator links them together with core and the daemon, so their names must differ
 # from the names there. The rest of the client does not keep to that.
@@ -11,7 +11,7 @@ add_library(nesoi-rules STATIC ${rules})
 nesoi_options(nesoi-rules)
 nesoi_optimize(nesoi-rules)
 target_include_directories(nesoi-rules PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(nesoi-rules PUBLIC nesoi-config)
+target_link_libraries(nesoi-rules PUBLIC nesoi-common)
 
 # Everything else but main(), so that unit tests can link it.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp)

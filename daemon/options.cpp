@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "options.h"
-#include "config/text/spelling.h"
+#include "common/text/spelling.h"
 #include "http/textfile.h"
 #include "setting.h"
 #include "settingsfile.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "setting.h"
-#include "config/text/duration.h"
+#include "common/text/duration.h"
 
 #include <QRegularExpression>
 #include <QUrl>

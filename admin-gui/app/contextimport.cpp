@@ -6,7 +6,7 @@
 #include "app/connector.h"
 #include "app/credentialstore.h"
 #include "app/signindialog.h"
-#include "config/signin/contextfile.h"
+#include "common/api/signin/contextfile.h"
 #include "publicfile.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/look/controls.h"

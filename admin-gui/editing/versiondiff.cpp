@@ -3,7 +3,7 @@
 
 #include "editing/versiondiff.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "editor/diffview.h"
 #include "resource/canonicaljson.h"
 #include "shell/look/boxes.h"

@@ -3,7 +3,7 @@
 
 #include "editing/versionlist.h"
 
-#include "config/differences/changedkeys.h"
+#include "common/files/differences/changedkeys.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/shortening.h"
 

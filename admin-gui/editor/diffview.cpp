@@ -3,7 +3,7 @@
 
 #include "editor/diffview.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "editor/pane/actionbutton.h"
 #include "editor/pane/panecolumn.h"
 #include "shell/language/keeptranslated.h"

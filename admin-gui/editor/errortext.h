@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/advice/warnings.h"
-#include "config/formats/format.h"
+#include "common/files/advice/warnings.h"
+#include "common/files/formats/format.h"
 #include "editor/text/jsontokenizer.h"
 #include "resource/problem.h"
 

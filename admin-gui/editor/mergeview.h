@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "editor/text/linemerge.h"
 
 #include <QByteArray>

@@ -3,7 +3,7 @@
 
 #include "models/agetext.h"
 
-#include "config/text/versionname.h"
+#include "common/text/versionname.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

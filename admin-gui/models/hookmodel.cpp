@@ -3,7 +3,7 @@
 
 #include "models/hookmodel.h"
 
-#include "config/masking/secrets.h"
+#include "common/files/masking/secrets.h"
 
 #include <QLocale>
 

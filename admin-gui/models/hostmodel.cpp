@@ -3,7 +3,7 @@
 
 #include "models/hostmodel.h"
 
-#include "config/masking/secrets.h"
+#include "common/files/masking/secrets.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

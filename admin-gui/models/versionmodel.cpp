@@ -5,7 +5,7 @@
 
 #include "client/catalog/rowparser.h"
 #include "client/transport/timeparser.h"
-#include "config/values/secretreferences.h"
+#include "common/values/secretreferences.h"
 #include "models/hostmodel.h"
 #include "models/statustexts.h"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "client/transport/changeevent.h"
-#include "config/rollout/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrecord.h"
 #include "models/rowmodel.h"
 
 #include <QList>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/rollout/rolloutrecord.h"
-#include "config/values/value.h"
+#include "common/api/rollouts/rolloutrecord.h"
+#include "common/values/value.h"
 #include "net/nodes.h"
 #include "result.h"
 

@@ -7,10 +7,10 @@
 #include "base/differences.h"
 #include "base/output.h"
 #include "base/progress.h"
-#include "config/editing/editing.h"
-#include "config/text/encoding.h"
-#include "config/text/names.h"
-#include "config/text/spelling.h"
+#include "common/files/editing/editing.h"
+#include "common/text/encoding.h"
+#include "common/text/names.h"
+#include "common/text/spelling.h"
 
 #include <algorithm>
 #include <filesystem>

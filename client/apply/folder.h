@@ -4,9 +4,9 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/formats/configfile.h"
-#include "config/formats/format.h"
-#include "config/values/value.h"
+#include "common/files/formats/configfile.h"
+#include "common/files/formats/format.h"
+#include "common/values/value.h"
 
 #include <map>
 #include <string>

@@ -3,12 +3,12 @@
 
 #include "apply/folderwarnings.h"
 #include "base/misreadvalues.h"
-#include "config/advice/warnings.h"
-#include "config/differences/difference.h"
-#include "config/formats/outline.h"
-#include "config/formats/parsers.h"
-#include "config/formats/readers.h"
-#include "config/text/encoding.h"
+#include "common/files/advice/warnings.h"
+#include "common/files/differences/difference.h"
+#include "common/files/formats/outline.h"
+#include "common/files/formats/parsers.h"
+#include "common/files/formats/readers.h"
+#include "common/text/encoding.h"
 
 #include <algorithm>
 #include <iterator>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "apply/folder.h"
-#include "config/advice/apiwarning.h"
-#include "config/values/value.h"
+#include "common/api/warnings/apiwarning.h"
+#include "common/values/value.h"
 
 #include <string>
 #include <vector>

@@ -3,13 +3,13 @@
 
 #include "apply/patchfile.h"
 
-#include "config/editing/excerpts.h"
-#include "config/editing/spelling.h"
-#include "config/formats/outline.h"
-#include "config/instances/instanceconfig.h"
-#include "config/instances/patches.h"
-#include "config/instances/writtenvalues.h"
-#include "config/values/memberindex.h"
+#include "common/files/editing/excerpts.h"
+#include "common/files/editing/spelling.h"
+#include "common/files/formats/outline.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/patches.h"
+#include "common/files/patches/writtenvalues.h"
+#include "common/values/memberindex.h"
 
 #include <algorithm>
 

@@ -4,10 +4,10 @@
 #include "apply/patchnotes.h"
 
 #include "base/output.h"
-#include "config/instances/instanceconfig.h"
-#include "config/instances/patches.h"
-#include "config/text/names.h"
-#include "config/text/spelling.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/patches.h"
+#include "common/text/names.h"
+#include "common/text/spelling.h"
 #include "net/instancelist.h"
 
 #include <map>

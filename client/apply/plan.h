@@ -7,7 +7,7 @@
 #include "apply/folder.h"
 #include "apply/patchnotes.h"
 #include "base/exitcode.h"
-#include "config/values/secretreferences.h"
+#include "common/values/secretreferences.h"
 #include "net/nodes.h"
 
 #include <cstdint>

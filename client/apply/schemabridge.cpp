@@ -3,7 +3,7 @@
 
 #include "apply/schemabridge.h"
 #include "base/document.h"
-#include "config/schemas/schemadialect.h"
+#include "common/files/schemas/schemadialect.h"
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/values/value.h"
+#include "common/values/value.h"
 
 namespace nesoi
 {

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/values/secretreferences.h"
-#include "config/values/value.h"
+#include "common/values/secretreferences.h"
+#include "common/values/value.h"
 #include "net/nodes.h"
 
 #include <functional>

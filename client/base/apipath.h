@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/text/webencoding.h"
+#include "common/text/webencoding.h"
 
 #include <initializer_list>
 #include <optional>

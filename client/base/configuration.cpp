@@ -3,10 +3,10 @@
 
 #include "base/configuration.h"
 
-#include "config/formats/outline.h"
-#include "config/instances/instanceconfig.h"
-#include "config/instances/patches.h"
-#include "config/text/names.h"
+#include "common/files/formats/outline.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/patches.h"
+#include "common/text/names.h"
 
 #include <algorithm>
 #include <utility>

@@ -5,7 +5,7 @@
 
 #include "base/document.h"
 #include "base/offer.h"
-#include "config/editing/secretvalues.h"
+#include "common/files/editing/secretvalues.h"
 
 #include <optional>
 #include <string>

@@ -6,13 +6,13 @@
 #include "base/patchdifferences.h"
 #include "base/pins.h"
 
-#include "config/differences/difference.h"
-#include "config/differences/filecomparison.h"
-#include "config/formats/configfile.h"
-#include "config/instances/instanceconfig.h"
-#include "config/instances/patches.h"
-#include "config/masking/secrets.h"
-#include "config/text/encoding.h"
+#include "common/files/differences/difference.h"
+#include "common/files/differences/filecomparison.h"
+#include "common/files/formats/configfile.h"
+#include "common/files/masking/secrets.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/patches.h"
+#include "common/text/encoding.h"
 
 #include <algorithm>
 #include <iterator>

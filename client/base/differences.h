@@ -4,10 +4,10 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/differences/difference.h"
-#include "config/formats/format.h"
-#include "config/instances/patches.h"
-#include "config/values/value.h"
+#include "common/files/differences/difference.h"
+#include "common/files/formats/format.h"
+#include "common/files/patches/patches.h"
+#include "common/values/value.h"
 #include "result.h"
 
 #include <functional>

@@ -3,7 +3,7 @@
 
 #include "base/document.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>

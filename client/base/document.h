@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/formats/format.h"
-#include "config/values/value.h"
+#include "common/files/formats/format.h"
+#include "common/values/value.h"
 #include "result.h"
 
 #include <cstddef>

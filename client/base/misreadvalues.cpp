@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/misreadvalues.h"
-#include "config/differences/difference.h"
-#include "config/formats/readers.h"
-#include "config/values/secretreferences.h"
+#include "common/files/differences/difference.h"
+#include "common/files/formats/readers.h"
+#include "common/values/secretreferences.h"
 
 #include <map>
 

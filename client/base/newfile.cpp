@@ -3,9 +3,9 @@
 
 #include "base/newfile.h"
 
-#include "config/advice/guessformat.h"
-#include "config/formats/configfile.h"
-#include "config/text/encoding.h"
+#include "common/files/advice/guessformat.h"
+#include "common/files/formats/configfile.h"
+#include "common/text/encoding.h"
 
 namespace nesoi
 {

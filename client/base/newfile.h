@@ -4,8 +4,8 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/formats/format.h"
-#include "config/values/value.h"
+#include "common/files/formats/format.h"
+#include "common/values/value.h"
 
 #include <optional>
 #include <string>

@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "config/formats/configfile.h"
-#include "config/rollout/hostcause.h"
-#include "config/values/secretreferences.h"
+#include "common/api/rollouts/hostcause.h"
+#include "common/files/formats/configfile.h"
+#include "common/values/secretreferences.h"
 
 #include <chrono>
 #include <map>

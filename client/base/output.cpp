@@ -3,7 +3,7 @@
 
 #include "base/output.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 
 #include <termios.h>
 #include <unistd.h>

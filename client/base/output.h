@@ -4,8 +4,8 @@
 #pragma once
 
 #include "base/exitcode.h"
-#include "config/advice/apiwarning.h"
-#include "config/text/names.h"
+#include "common/api/warnings/apiwarning.h"
+#include "common/text/names.h"
 
 #include <cstddef>
 #include <string>

@@ -4,10 +4,10 @@
 #include "base/patchdifferences.h"
 
 #include "base/output.h"
-#include "config/editing/excerpts.h"
-#include "config/instances/instanceconfig.h"
-#include "config/instances/patches.h"
-#include "config/instances/writtenvalues.h"
+#include "common/files/editing/excerpts.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/patches.h"
+#include "common/files/patches/writtenvalues.h"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "base/pins.h"
 
-#include "config/text/webencoding.h"
+#include "common/text/webencoding.h"
 
 #include <map>
 #include <utility>

@@ -5,7 +5,7 @@
 
 #include "base/progress.h"
 #include "base/regularfile.h"
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>

@@ -3,7 +3,7 @@
 
 #include "base/versions.h"
 #include "base/apipath.h"
-#include "config/text/versionname.h"
+#include "common/text/versionname.h"
 
 #include <unistd.h>
 

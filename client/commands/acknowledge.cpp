@@ -6,7 +6,7 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
-#include "config/status/statustype.h"
+#include "common/api/status/statustype.h"
 
 #include <algorithm>
 #include <memory>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "commands/assignment.h"
-#include "config/differences/difference.h"
-#include "config/text/encoding.h"
-#include "config/text/spelling.h"
+#include "common/files/differences/difference.h"
+#include "common/text/encoding.h"
+#include "common/text/spelling.h"
 
 #include <algorithm>
 #include <functional>

@@ -5,7 +5,7 @@
 #include "base/proxy.h"
 #include "commands/common/nodeoptions.h"
 #include "commands/common/options.h"
-#include "config/text/names.h"
+#include "common/text/names.h"
 #include "net/contexts.h"
 
 #include <algorithm>

@@ -8,7 +8,7 @@
 #include "commands/common/options.h"
 #include "commands/common/projectfile.h"
 #include "commands/common/requester.h"
-#include "config/advice/guessformat.h"
+#include "common/files/advice/guessformat.h"
 #include "net/historypages.h"
 #include "net/instancelist.h"
 #include "net/resourcechanges.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 
 #include <filesystem>
 

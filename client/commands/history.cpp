@@ -8,7 +8,7 @@
 #include "base/versions.h"
 #include "commands/common/options.h"
 #include "commands/historyfilter.h"
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
 #include "net/clustertime.h"
 #include "net/historypages.h"
 #include "net/nodes.h"

@@ -4,8 +4,8 @@
 #include "commands/historyfilter.h"
 #include "base/apipath.h"
 #include "commands/common/options.h"
-#include "config/differences/changedkeys.h"
-#include "config/text/duration.h"
+#include "common/files/differences/changedkeys.h"
+#include "common/text/duration.h"
 
 #include <algorithm>
 #include <array>

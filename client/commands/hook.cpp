@@ -7,7 +7,7 @@
 #include "base/progress.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 

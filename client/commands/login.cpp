@@ -4,7 +4,7 @@
 #include "net/login.h"
 #include "base/output.h"
 #include "commands/common/nodeoptions.h"
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "net/contexts.h"
 #include "net/refusal.h"
 

@@ -6,7 +6,7 @@
 #include "commands/common/options.h"
 #include "commands/common/update.h"
 #include "commands/policydocument.h"
-#include "config/text/names.h"
+#include "common/text/names.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"

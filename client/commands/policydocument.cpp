@@ -3,8 +3,8 @@
 
 #include "commands/policydocument.h"
 #include "commands/common/options.h"
-#include "config/presets/policypreset.h"
-#include "config/text/names.h"
+#include "common/api/presets/policypreset.h"
+#include "common/text/names.h"
 
 #include <utility>
 

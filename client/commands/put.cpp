@@ -6,8 +6,8 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
-#include "config/formats/configfile.h"
-#include "config/text/encoding.h"
+#include "common/files/formats/configfile.h"
+#include "common/text/encoding.h"
 #include "net/affectedinstances.h"
 #include "net/dryrun.h"
 

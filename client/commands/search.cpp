@@ -6,9 +6,9 @@
 #include "base/progress.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
-#include "config/formats/configfile.h"
-#include "config/text/encoding.h"
-#include "config/text/spelling.h"
+#include "common/files/formats/configfile.h"
+#include "common/text/encoding.h"
+#include "common/text/spelling.h"
 #include "net/resourcechanges.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/secretparts.h"
-#include "config/values/secretreferences.h"
+#include "common/values/secretreferences.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 

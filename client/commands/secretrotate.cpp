@@ -6,8 +6,8 @@
 #include "base/pins.h"
 #include "commands/common/options.h"
 #include "commands/secretparts.h"
-#include "config/formats/configfile.h"
-#include "config/rollout/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrecord.h"
+#include "common/files/formats/configfile.h"
 #include "net/refusal.h"
 #include "rollout/rolloutstart.h"
 

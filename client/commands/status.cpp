@@ -6,8 +6,8 @@
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "commands/instances.h"
-#include "config/rollout/rolloutrecord.h"
-#include "config/status/statusproblems.h"
+#include "common/api/rollouts/rolloutrecord.h"
+#include "common/api/status/statusproblems.h"
 
 #include <algorithm>
 #include <memory>

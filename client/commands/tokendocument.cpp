@@ -3,9 +3,9 @@
 
 #include "commands/tokendocument.h"
 #include "commands/common/options.h"
-#include "config/text/duration.h"
-#include "config/text/encoding.h"
-#include "config/text/names.h"
+#include "common/text/duration.h"
+#include "common/text/encoding.h"
+#include "common/text/names.h"
 #include "net/credentials.h"
 
 #include <fnmatch.h>

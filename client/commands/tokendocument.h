@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/presets/tokenpreset.h"
+#include "common/api/presets/tokenpreset.h"
 
 #include <ctime>
 #include <optional>

@@ -5,7 +5,7 @@
 #include "base/output.h"
 #include "commands/common/update.h"
 #include "commands/tokendocument.h"
-#include "config/values/secretreferences.h"
+#include "common/values/secretreferences.h"
 #include "net/clustertime.h"
 #include "net/refusal.h"
 

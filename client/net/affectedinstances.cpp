@@ -5,8 +5,8 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
-#include "config/instances/instanceconfig.h"
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "common/files/patches/instanceconfig.h"
 
 #include <algorithm>
 #include <chrono>

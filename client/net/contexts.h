@@ -4,8 +4,8 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/signin/contextfile.h"
-#include "config/signin/loginflow.h"
+#include "common/api/signin/contextfile.h"
+#include "common/api/signin/loginflow.h"
 
 #include <functional>
 #include <map>

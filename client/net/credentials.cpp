@@ -4,9 +4,9 @@
 #include "net/credentials.h"
 
 #include "base/output.h"
-#include "config/signin/loginflow.h"
-#include "config/text/encoding.h"
-#include "config/text/names.h"
+#include "common/api/signin/loginflow.h"
+#include "common/text/encoding.h"
+#include "common/text/names.h"
 #include "publicfile.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 #include "base/apipath.h"
 #include "base/newfile.h"
 #include "base/output.h"
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "net/affectedinstances.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/advice/apiwarning.h"
+#include "common/api/warnings/apiwarning.h"
 
 #include <curl/curl.h>
 

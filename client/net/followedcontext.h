@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/signin/contextfile.h"
+#include "common/api/signin/contextfile.h"
 
 #include <string>
 #include <vector>

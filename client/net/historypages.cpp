@@ -7,7 +7,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "base/versions.h"
-#include "config/text/versionname.h"
+#include "common/text/versionname.h"
 #include "net/refusal.h"
 #include "net/watchposition.h"
 

@@ -4,7 +4,7 @@
 #include "net/hostdifferences.h"
 #include "base/apipath.h"
 #include "base/document.h"
-#include "config/text/names.h"
+#include "common/text/names.h"
 
 #include <algorithm>
 #include <string_view>

@@ -4,7 +4,7 @@
 #include "net/instancelist.h"
 #include "base/apipath.h"
 #include "base/output.h"
-#include "config/text/names.h"
+#include "common/text/names.h"
 
 #include <set>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #include "net/login.h"
 #include "base/output.h"
-#include "config/text/webencoding.h"
+#include "common/text/webencoding.h"
 #include "net/credentials.h"
 
 #include <openssl/evp.h>

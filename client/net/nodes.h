@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/problems/apiproblem.h"
+#include "common/api/problems/apiproblem.h"
 #include "net/credentials.h"
 #include "net/eventloop.h"
 #include "net/followedcontext.h"

@@ -4,7 +4,7 @@
 #include "net/offline.h"
 #include "base/regularfile.h"
 #include "base/temporaryfile.h"
-#include "config/formats/outline.h"
+#include "common/files/formats/outline.h"
 
 #include <sys/stat.h>
 #include <sys/xattr.h>

@@ -3,7 +3,7 @@
 
 #include "net/refusedapplications.h"
 #include "base/document.h"
-#include "config/status/statustype.h"
+#include "common/api/status/statustype.h"
 
 #include <algorithm>
 

@@ -6,8 +6,8 @@
 #include "base/document.h"
 #include "base/output.h"
 #include "base/pins.h"
-#include "config/differences/filecomparison.h"
-#include "config/formats/configfile.h"
+#include "common/files/differences/filecomparison.h"
+#include "common/files/formats/configfile.h"
 #include "net/instancelist.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/versions.h"
-#include "config/text/names.h"
+#include "common/text/names.h"
 
 #include <algorithm>
 #include <array>

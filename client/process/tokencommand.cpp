@@ -4,7 +4,7 @@
 #include "process/tokencommand.h"
 
 #include "base/output.h"
-#include "config/signin/loginflow.h"
+#include "common/api/signin/loginflow.h"
 #include "process/keeper.h"
 
 #include <fcntl.h>

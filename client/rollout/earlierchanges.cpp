@@ -5,7 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
-#include "config/rollout/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrecord.h"
 #include "net/resourcechanges.h"
 
 #include <algorithm>

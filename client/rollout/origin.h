@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/rollout/rolloutrecord.h"
-#include "config/rollout/rolloutrisks.h"
+#include "common/api/rollouts/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrisks.h"
 #include "net/nodes.h"
 
 #include <optional>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/progress.h"
-#include "config/rollout/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrecord.h"
 #include "rollout/rolloutfollower.h"
 
 #include <chrono>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrecord.h"
 
 #include <cstddef>
 #include <string>

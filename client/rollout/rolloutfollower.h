@@ -5,8 +5,8 @@
 
 #include "base/document.h"
 #include "base/progress.h"
-#include "config/rollout/rolloutrecord.h"
-#include "config/rollout/rolloutturns.h"
+#include "common/api/rollouts/rolloutrecord.h"
+#include "common/api/rollouts/rolloutturns.h"
 #include "net/nodes.h"
 #include "rollout/readings.h"
 #include "rollout/rolloutreport.h"

@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "config/formats/format.h"
-#include "config/values/secretreferences.h"
-#include "config/values/value.h"
+#include "common/files/formats/format.h"
+#include "common/values/secretreferences.h"
+#include "common/values/value.h"
 #include "net/nodes.h"
 #include "rollout/rollout.h"
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/latecomerrule.h"
+#include "common/api/rollouts/latecomerrule.h"
 
 #include <chrono>
 #include <optional>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/offer.h"
-#include "config/rollout/latecomerrule.h"
+#include "common/api/rollouts/latecomerrule.h"
 #include "rules/versionstate.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/instances/instancestate.h"
+#include "common/api/instances/instancestate.h"
 
 #include <chrono>
 #include <optional>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "rules/trialrule.h"
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
 
 #include <algorithm>
 #include <cstddef>

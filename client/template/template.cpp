@@ -3,8 +3,8 @@
 
 #include "template/template.h"
 
-#include "config/text/linenumbers.h"
-#include "config/text/names.h"
+#include "common/text/linenumbers.h"
+#include "common/text/names.h"
 
 #include <kainjow/mustache.hpp>
 

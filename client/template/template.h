@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "template/templatehosts.h"
 
 #include <cstddef>

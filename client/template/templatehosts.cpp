@@ -3,8 +3,8 @@
 
 #include "template/templatehosts.h"
 
-#include "config/instances/instanceconfig.h"
-#include "config/text/names.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/text/names.h"
 
 #include <arpa/inet.h>
 #include <strings.h>

@@ -5,7 +5,7 @@
 #include "base/apipath.h"
 #include "base/exitcode.h"
 #include "base/output.h"
-#include "config/text/names.h"
+#include "common/text/names.h"
 
 #include <algorithm>
 #include <chrono>

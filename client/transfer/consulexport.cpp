@@ -3,8 +3,8 @@
 
 #include "transfer/consulexport.h"
 #include "base/document.h"
-#include "config/text/encoding.h"
-#include "config/text/webencoding.h"
+#include "common/text/encoding.h"
+#include "common/text/webencoding.h"
 
 #include <algorithm>
 #include <cstddef>

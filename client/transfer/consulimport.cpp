@@ -6,7 +6,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "base/progress.h"
-#include "config/formats/configfile.h"
+#include "common/files/formats/configfile.h"
 #include "net/refusal.h"
 #include "transfer/consulexport.h"
 #include "transfer/consulmapping.h"

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "transfer/consulmapping.h"
-#include "config/advice/guessformat.h"
-#include "config/formats/configfile.h"
-#include "config/text/names.h"
-#include "config/values/consulwalk.h"
+#include "common/files/advice/guessformat.h"
+#include "common/files/formats/configfile.h"
+#include "common/text/names.h"
+#include "common/values/consulwalk.h"
 
 #include <algorithm>
 #include <functional>

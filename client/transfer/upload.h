@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/uploadfile.h"
-#include "config/values/value.h"
+#include "common/values/value.h"
 #include "net/nodes.h"
 
 #include <functional>

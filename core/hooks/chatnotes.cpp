@@ -3,9 +3,9 @@
 
 #include "hooks/chatnotes.h"
 
-#include "config/differences/difference.h"
-#include "config/differences/filecomparison.h"
-#include "config/formats/format.h"
+#include "common/files/differences/difference.h"
+#include "common/files/differences/filecomparison.h"
+#include "common/files/formats/format.h"
 #include "rollout/records/proposal.h"
 #include "rollout/records/rollout.h"
 #include "store/hash128.h"

@@ -3,10 +3,10 @@
 
 #include "resource/application.h"
 
-#include "config/advice/warnings.h"
-#include "config/instances/patches.h"
-#include "config/values/jsonsyntax.h"
-#include "config/values/secretreferences.h"
+#include "common/files/advice/warnings.h"
+#include "common/files/patches/patches.h"
+#include "common/values/jsonsyntax.h"
+#include "common/values/secretreferences.h"
 
 #include <algorithm>
 #include <utility>

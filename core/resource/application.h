@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/formats/configfile.h"
-#include "config/formats/outline.h"
+#include "common/files/formats/configfile.h"
+#include "common/files/formats/outline.h"
 #include "resource/document.h"
 
 #include <memory>

@@ -3,9 +3,9 @@
 
 #include "resource/canonicaljson.h"
 
-#include "config/text/encoding.h"
-#include "config/values/jsonscanner.h"
-#include "config/values/jsonsyntax.h"
+#include "common/text/encoding.h"
+#include "common/values/jsonscanner.h"
+#include "common/values/jsonsyntax.h"
 
 #include <algorithm>
 #include <optional>

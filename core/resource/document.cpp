@@ -3,8 +3,8 @@
 
 #include "resource/document.h"
 
-#include "config/text/encoding.h"
-#include "config/values/jsonsyntax.h"
+#include "common/text/encoding.h"
+#include "common/values/jsonsyntax.h"
 #include "resource/hookregistration.h"
 
 #include <QUrl>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
 #include "resource/canonicaljson.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"

@@ -3,7 +3,7 @@
 
 #include "resource/kinds.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "resource/application.h"
 #include "resource/document.h"
 #include "resource/hookregistration.h"

@@ -3,9 +3,9 @@
 
 #include "resource/mergepatch.h"
 
-#include "config/editing/editing.h"
-#include "config/formats/configfile.h"
-#include "config/instances/patches.h"
+#include "common/files/editing/editing.h"
+#include "common/files/formats/configfile.h"
+#include "common/files/patches/patches.h"
 #include "resource/application.h"
 
 #include <string>

@@ -3,9 +3,9 @@
 
 #include "resource/policy.h"
 
-#include "config/formats/format.h"
-#include "config/rollout/rolloutwaves.h"
-#include "config/rollout/stepsizes.h"
+#include "common/api/rollouts/rolloutwaves.h"
+#include "common/api/rollouts/stepsizes.h"
+#include "common/files/formats/format.h"
 #include "resource/token.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/rolloutturns.h"
+#include "common/api/rollouts/rolloutturns.h"
 #include "resource/document.h"
 #include "resource/metricgate.h"
 #include "resource/person.h"

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/advice/apiwarning.h"
-#include "config/problems/apiproblem.h"
+#include "common/api/problems/apiproblem.h"
+#include "common/api/warnings/apiwarning.h"
 
 #include <QByteArray>
 

@@ -3,7 +3,7 @@
 
 #include "resource/resourcepath.h"
 
-#include "config/text/names.h"
+#include "common/text/names.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "resource/rules.h"
 
-#include "config/text/names.h"
+#include "common/text/names.h"
 #include "resource/resourcepath.h"
 
 #include <algorithm>

@@ -3,11 +3,11 @@
 
 #include "resource/schemaviolations.h"
 
-#include "config/formats/configfile.h"
-#include "config/formats/outline.h"
-#include "config/instances/patches.h"
-#include "config/schemas/schemalinks.h"
-#include "config/text/encoding.h"
+#include "common/files/formats/configfile.h"
+#include "common/files/formats/outline.h"
+#include "common/files/patches/patches.h"
+#include "common/files/schemas/schemalinks.h"
+#include "common/text/encoding.h"
 #include "resource/canonicaljson.h"
 
 #include <QByteArrayList>

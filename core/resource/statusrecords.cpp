@@ -3,7 +3,7 @@
 
 #include "resource/statusrecords.h"
 
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
 
 #include <QDateTime>
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/instances/instancestate.h"
+#include "common/api/instances/instancestate.h"
 #include "resource/document.h"
 
 // The records that clients write for the status (docs/reference/status.md).

@@ -3,7 +3,7 @@
 
 #include "schema/assertions.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 
 #include <algorithm>
 #include <array>

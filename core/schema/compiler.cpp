@@ -3,8 +3,8 @@
 
 #include "schema/compiler.h"
 
-#include "config/schemas/schemadialect.h"
-#include "config/text/encoding.h"
+#include "common/files/schemas/schemadialect.h"
+#include "common/text/encoding.h"
 #include "schema/compiledschema.h"
 #include "schema/equalitykey.h"
 #include "schema/evaluator.h"

@@ -3,8 +3,8 @@
 
 #include "schema/evaluator.h"
 
-#include "config/formats/format.h"
-#include "config/text/encoding.h"
+#include "common/files/formats/format.h"
+#include "common/text/encoding.h"
 #include "schema/assertions.h"
 #include "schema/checkrun.h"
 #include "schema/compiledschema.h"

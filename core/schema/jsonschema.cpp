@@ -3,7 +3,7 @@
 
 #include "schema/jsonschema.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "schema/compiledschema.h"
 #include "schema/compiler.h"
 #include "schema/evaluator.h"

@@ -3,7 +3,7 @@
 
 #include "schema/patternsyntax.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 
 #include <algorithm>
 #include <charconv>

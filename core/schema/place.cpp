@@ -3,8 +3,8 @@
 
 #include "schema/place.h"
 
-#include "config/text/encoding.h"
-#include "config/values/jsonsyntax.h"
+#include "common/text/encoding.h"
+#include "common/values/jsonsyntax.h"
 
 namespace nesoi::json_schema
 {

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/values/value.h"
+#include "common/values/value.h"
 
 #include <string>
 #include <string_view>

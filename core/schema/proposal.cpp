@@ -3,8 +3,8 @@
 
 #include "schema/proposal.h"
 
-#include "config/masking/secrets.h"
-#include "config/values/jsonsyntax.h"
+#include "common/files/masking/secrets.h"
+#include "common/values/jsonsyntax.h"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/schemas/schemadialect.h"
+#include "common/files/schemas/schemadialect.h"
 #include "schema/jsonschema.h"
 #include "schema/place.h"
 

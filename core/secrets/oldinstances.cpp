@@ -3,11 +3,11 @@
 
 #include "secrets/oldinstances.h"
 
-#include "config/formats/format.h"
-#include "config/rollout/rolloutstate.h"
-#include "config/text/names.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "common/files/formats/format.h"
+#include "common/text/names.h"
+#include "instances/instances.h"
 #include "resource/somenames.h"
-#include "rollout/instances/instances.h"
 #include "secrets/pins.h"
 
 #include <algorithm>

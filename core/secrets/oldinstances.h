@@ -3,8 +3,8 @@
 
 #pragma once
 
+#include "instances/hostreport.h"
 #include "resource/document.h"
-#include "rollout/instances/hostreport.h"
 #include "store/store.h"
 
 #include <optional>

@@ -3,8 +3,8 @@
 
 #include "secrets/pins.h"
 
-#include "config/editing/secretvalues.h"
-#include "config/formats/format.h"
+#include "common/files/editing/secretvalues.h"
+#include "common/files/formats/format.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/proposal.h"
 #include "rollout/records/recordmembers.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/values/secretreferences.h"
+#include "common/values/secretreferences.h"
 #include "resource/document.h"
 #include "store/store.h"
 

@@ -3,7 +3,7 @@
 
 #include "secrets/secretversion.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "rollout/records/recordmembers.h"
 
 #include <algorithm>

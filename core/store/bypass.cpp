@@ -3,7 +3,7 @@
 
 #include "store/bypass.h"
 
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
 #include "resource/canonicaljson.h"
 #include "store/recordfields.h"
 

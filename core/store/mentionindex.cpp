@@ -3,7 +3,7 @@
 
 #include "store/mentionindex.h"
 
-#include "config/values/secretreferences.h"
+#include "common/values/secretreferences.h"
 #include "resource/canonicaljson.h"
 
 #include <string>

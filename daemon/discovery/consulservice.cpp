@@ -3,8 +3,8 @@
 
 #include "discovery/consulservice.h"
 
-#include "config/formats/format.h"
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
 
 #include <algorithm>

@@ -4,10 +4,10 @@
 #include "discovery/dnsnames.h"
 
 #include "discovery/consulservice.h"
+#include "instances/instances.h"
 #include "resource/canonicaljson.h"
 #include "resource/policy.h"
 #include "resource/serviceendpoint.h"
-#include "rollout/instances/instances.h"
 
 #include <QHostAddress>
 #include <QSet>

@@ -3,10 +3,10 @@
 
 #include "history/pagedescriber.h"
 
-#include "config/differences/changedkeys.h"
-#include "config/formats/configfile.h"
-#include "config/formats/format.h"
-#include "config/rollout/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrecord.h"
+#include "common/files/differences/changedkeys.h"
+#include "common/files/formats/configfile.h"
+#include "common/files/formats/format.h"
 #include "history/historyaccess.h"
 #include "resource/canonicaljson.h"
 #include "store/bypass.h"

@@ -4,7 +4,7 @@
 #include "history/runningpins.h"
 
 #include "history/historyaccess.h"
-#include "rollout/instances/instances.h"
+#include "instances/instances.h"
 
 #include <algorithm>
 #include <iterator>

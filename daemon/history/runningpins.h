@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/instances/hostreport.h"
+#include "instances/hostreport.h"
 #include "secrets/pins.h"
 #include "storage/historyreader.h"
 

@@ -3,7 +3,7 @@
 
 #include "http/textfile.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 
 #include <QFile>
 #include <QFileInfo>

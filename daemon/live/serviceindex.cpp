@@ -3,8 +3,8 @@
 
 #include "live/serviceindex.h"
 
-#include "config/rollout/rolloutstate.h"
-#include "config/text/names.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "common/text/names.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 #include "store/sortedrecords.h"

@@ -3,7 +3,7 @@
 
 #include "rest/read.h"
 
-#include "config/text/names.h"
+#include "common/text/names.h"
 #include "rest/consul/consulquery.h"
 #include "rest/handlers/rolloutparthandler.h"
 

@@ -3,7 +3,7 @@
 
 #include "rollout/rolloutparts.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "rollout/records/rollout.h"
 
 #include <algorithm>

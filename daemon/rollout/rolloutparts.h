@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/rolloutpart.h"
+#include "common/api/rollouts/rolloutpart.h"
 #include "resource/resourcepath.h"
 #include "store/store.h"
 

@@ -4,11 +4,11 @@
 #pragma once
 
 #include "live/liveness.h"
-#include "rollout/instances/latecomers.h"
 #include "rollout/leader/rolloutdriver.h"
 #include "rollout/rolloutparts.h"
 #include "storage/writer.h"
 #include "store/store.h"
+#include "turns/latecomers.h"
 
 #include <array>
 #include <condition_variable>

@@ -4,7 +4,7 @@
 #include "setup/joinfile.h"
 
 #include "access/clusterkeys.h"
-#include "config/signin/contextfile.h"
+#include "common/api/signin/contextfile.h"
 #include "http/textfile.h"
 #include "settingsfile.h"
 

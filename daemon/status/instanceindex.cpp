@@ -3,7 +3,7 @@
 
 #include "status/instanceindex.h"
 
-#include "rollout/instances/oldclients.h"
+#include "instances/oldclients.h"
 
 #include <algorithm>
 

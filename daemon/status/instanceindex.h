@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/instances/patches.h"
-#include "rollout/instances/instances.h"
+#include "common/files/patches/patches.h"
+#include "instances/instances.h"
 #include "store/store.h"
 
 #include <QHash>

@@ -3,11 +3,11 @@
 
 #include "status/resourcechecks.h"
 
-#include "config/instances/writtenvalues.h"
+#include "common/files/patches/writtenvalues.h"
+#include "instances/hostreport.h"
 #include "resource/application.h"
 #include "resource/policy.h"
 #include "resource/token.h"
-#include "rollout/instances/hostreport.h"
 #include "rollout/records/proposal.h"
 #include "rollout/records/recordmembers.h"
 #include "secrets/pins.h"

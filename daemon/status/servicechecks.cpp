@@ -4,10 +4,10 @@
 #include "status/servicechecks.h"
 
 #include "discovery/missingservices.h"
+#include "instances/oldclients.h"
 #include "resource/policy.h"
 #include "resource/statusrecords.h"
 #include "resource/token.h"
-#include "rollout/instances/oldclients.h"
 
 #include <algorithm>
 #include <iterator>

@@ -3,9 +3,9 @@
 
 #include "status/statusentry.h"
 
-#include "config/instances/instancestate.h"
-#include "config/text/versionname.h"
-#include "config/values/jsonsyntax.h"
+#include "common/api/instances/instancestate.h"
+#include "common/text/versionname.h"
+#include "common/values/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "resource/resourcepath.h"
 #include "rollout/leader/revertwatch.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/status/statustype.h"
+#include "common/api/status/statustype.h"
 
 #include <QByteArray>
 #include <QJsonObject>

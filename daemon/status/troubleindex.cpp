@@ -3,7 +3,7 @@
 
 #include "status/troubleindex.h"
 
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
 #include "resource/statusrecords.h"
 #include "resource/token.h"
 #include "rollout/records/recordmembers.h"

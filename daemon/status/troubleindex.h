@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/instances/instances.h"
+#include "instances/instances.h"
 
 #include <QHash>
 #include <QSet>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/document.h"
-#include "config/rollout/candidaterule.h"
+#include "common/api/rollouts/candidaterule.h"
 
 #include <QTest>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/output.h"
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 
 #include <QTest>
 

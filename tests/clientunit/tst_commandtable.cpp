@@ -3,7 +3,7 @@
 
 #include "commands/common/clusterpaths.h"
 #include "commands/common/commandline.h"
-#include "config/text/spelling.h"
+#include "common/text/spelling.h"
 
 #include <QProcess>
 #include <QTest>

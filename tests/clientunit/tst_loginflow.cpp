@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/signin/loginflow.h"
-#include "config/text/webencoding.h"
+#include "common/api/signin/loginflow.h"
+#include "common/text/webencoding.h"
 
 #include <QTest>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/document.h"
-#include "config/rollout/candidaterule.h"
-#include "config/rollout/rolloutpart.h"
+#include "common/api/rollouts/candidaterule.h"
+#include "common/api/rollouts/rolloutpart.h"
 #include "net/preferrednode.h"
 
 #include <QTest>

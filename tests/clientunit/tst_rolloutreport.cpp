@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/rollout/rolloutrecord.h"
-#include "config/rollout/rolloutrisks.h"
+#include "common/api/rollouts/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrisks.h"
 #include "rollout/rolloutreport.h"
 
 #include <QTest>

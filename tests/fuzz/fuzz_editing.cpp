@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "../unit/randomedits.h"
-#include "config/editing/editing.h"
+#include "common/files/editing/editing.h"
 #include "fuzzing.h"
 
 #include <functional>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/formats/format.h"
-#include "config/text/encoding.h"
+#include "common/files/formats/format.h"
+#include "common/text/encoding.h"
 #include "fuzzing.h"
 #include "schema/jsonschema.h"
 

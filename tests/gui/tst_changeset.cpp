@@ -3,7 +3,7 @@
 
 // Needs: long
 
-#include "config/editing/editing.h"
+#include "common/files/editing/editing.h"
 #include "editor/text/changeset.h"
 #include "editor/text/jsontext.h"
 #include "editor/text/masking.h"

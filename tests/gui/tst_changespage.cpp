@@ -5,7 +5,7 @@
 
 #include "app/console.h"
 #include "applicationfiles.h"
-#include "config/text/versionname.h"
+#include "common/text/versionname.h"
 #include "consolefixture.h"
 #include "editing/places.h"
 #include "editor/diffview.h"

@@ -4,8 +4,8 @@
 // Needs: long
 
 #include "applicationfiles.h"
-#include "config/instances/patches.h"
-#include "config/text/encoding.h"
+#include "common/files/patches/patches.h"
+#include "common/text/encoding.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"

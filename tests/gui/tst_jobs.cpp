@@ -6,7 +6,7 @@
 #include "client/jobs/exportparser.h"
 #include "client/jobs/resourcetexts.h"
 #include "client/transport/metricsreader.h"
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "hookreceiver.h"
 #include "keyfile.h"
 #include "nodeprocess.h"

@@ -3,7 +3,7 @@
 
 // Needs: long
 
-#include "config/advice/guessformat.h"
+#include "common/files/advice/guessformat.h"
 #include "consolefixture.h"
 #include "editing/form/configeditor.h"
 #include "editing/places.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/instances/instanceconfig.h"
-#include "config/instances/patches.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/patches.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/resource/resourcebrowser.h"

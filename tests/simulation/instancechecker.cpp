@@ -3,7 +3,7 @@
 
 #include "instancechecker.h"
 
-#include "config/rollout/candidaterule.h"
+#include "common/api/rollouts/candidaterule.h"
 #include "store/keepalive.h"
 
 #include <algorithm>

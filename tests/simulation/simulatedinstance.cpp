@@ -3,7 +3,7 @@
 
 #include "simulatedinstance.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "store/recordfields.h"
 
 #include <QByteArrayList>

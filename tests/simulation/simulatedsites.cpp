@@ -3,7 +3,7 @@
 
 #include "simulatedsites.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "simulatedrollouts.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "rollout/instances/latecomers.h"
 #include "sitechecker.h"
+#include "turns/latecomers.h"
 
 #include <array>
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "statereporter.h"
 
-#include "rollout/instances/instances.h"
+#include "instances/instances.h"
 #include "simulatedrollouts.h"
 
 #include <algorithm>

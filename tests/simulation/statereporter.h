@@ -4,7 +4,7 @@
 #pragma once
 
 #include "cluster.h"
-#include "config/instances/instancestate.h"
+#include "common/api/instances/instancestate.h"
 
 #include <optional>
 

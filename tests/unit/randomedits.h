@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "config/formats/format.h"
-#include "config/text/encoding.h"
-#include "config/values/value.h"
+#include "common/files/formats/format.h"
+#include "common/text/encoding.h"
+#include "common/values/value.h"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/formats/format.h"
-#include "config/rollout/hostcause.h"
+#include "common/api/rollouts/hostcause.h"
+#include "common/files/formats/format.h"
 #include "resource/document.h"
 #include "rollout/records/rolloutoptions.h"
 

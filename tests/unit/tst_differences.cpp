@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/differences/difference.h"
-#include "config/formats/format.h"
-#include "config/masking/secrets.h"
+#include "common/files/differences/difference.h"
+#include "common/files/formats/format.h"
+#include "common/files/masking/secrets.h"
 
 #include <QRandomGenerator>
 #include <QTest>

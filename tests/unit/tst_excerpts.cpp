@@ -3,9 +3,9 @@
 
 // A seeded random patch fits an excerpt only if it fits the whole file, and its values are written alike in both.
 
-#include "config/editing/editing.h"
-#include "config/editing/excerpts.h"
-#include "config/instances/writtenvalues.h"
+#include "common/files/editing/editing.h"
+#include "common/files/editing/excerpts.h"
+#include "common/files/patches/writtenvalues.h"
 #include "randomedits.h"
 
 #include <QDir>

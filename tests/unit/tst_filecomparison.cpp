@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/differences/filecomparison.h"
-#include "config/formats/format.h"
-#include "config/formats/outline.h"
-#include "config/masking/secrets.h"
+#include "common/files/differences/filecomparison.h"
+#include "common/files/formats/format.h"
+#include "common/files/formats/outline.h"
+#include "common/files/masking/secrets.h"
 
 #include <QTest>
 

@@ -4,7 +4,7 @@
 // Makes seeded series of random edits in files that use much of their format's syntax. Each of their
 // comments has the word "note".
 
-#include "config/editing/editing.h"
+#include "common/files/editing/editing.h"
 #include "randomedits.h"
 
 #include <QDir>

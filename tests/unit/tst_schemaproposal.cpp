@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "resource/schemaviolations.h"
 #include "schema/proposal.h"
 

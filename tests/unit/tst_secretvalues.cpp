@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/editing/secretvalues.h"
+#include "common/files/editing/secretvalues.h"
 
 #include <QTest>
 

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rollout/instances/serviceturns.h"
 #include "rolloutnode.h"
 #include "store/recordfields.h"
+#include "turns/serviceturns.h"
 
 #include <QTest>
 

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/formats/format.h"
-#include "config/rollout/rolloutpart.h"
-#include "rollout/instances/latecomers.h"
-#include "rollout/instances/refusals.h"
+#include "common/api/rollouts/rolloutpart.h"
+#include "common/files/formats/format.h"
+#include "instances/refusals.h"
 #include "rolloutnode.h"
 #include "store/recordfields.h"
+#include "turns/latecomers.h"
 
 #include <QTest>
 

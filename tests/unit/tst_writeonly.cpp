@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/formats/format.h"
-#include "config/schemas/writeonly.h"
+#include "common/files/formats/format.h"
+#include "common/files/schemas/writeonly.h"
 
 #include <QTest>
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "client/catalog/instancerow.h"
-#include "config/status/statustype.h"
+#include "common/api/status/statustype.h"
 
 #include <QJsonObject>
 #include <QList>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/hostcause.h"
+#include "common/api/rollouts/hostcause.h"
 #include "resource/resourcepath.h"
 
 #include <QByteArray>

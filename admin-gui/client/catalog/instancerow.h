@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "config/instances/instancestate.h"
-#include "config/rollout/hostcause.h"
-#include "config/rollout/rolloutstate.h"
-#include "rollout/instances/hostreport.h"
+#include "common/api/instances/instancestate.h"
+#include "common/api/rollouts/hostcause.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "instances/hostreport.h"
 
 #include <QByteArrayList>
 #include <QString>

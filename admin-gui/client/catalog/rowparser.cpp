@@ -4,9 +4,9 @@
 #include "client/catalog/rowparser.h"
 
 #include "client/transport/timeparser.h"
-#include "config/formats/format.h"
-#include "config/instances/instanceconfig.h"
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "common/files/formats/format.h"
+#include "common/files/patches/instanceconfig.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -4,9 +4,9 @@
 #include "client/catalog/servicereader.h"
 
 #include "client/catalog/rowparser.h"
-#include "config/formats/format.h"
-#include "config/instances/instanceconfig.h"
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "common/files/formats/format.h"
+#include "common/files/patches/instanceconfig.h"
 #include "resource/canonicaljson.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 
 #include "client/jobs/background.h"
 #include "client/transport/clusterclient.h"
-#include "config/status/statusproblems.h"
+#include "common/api/status/statusproblems.h"
 
 #include <algorithm>
 #include <chrono>

@@ -3,8 +3,8 @@
 
 #include "client/jobs/applicationfile.h"
 
-#include "config/instances/patches.h"
-#include "config/values/jsonsyntax.h"
+#include "common/files/patches/patches.h"
+#include "common/values/jsonsyntax.h"
 #include "resource/application.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "client/transport/apirequest.h"
-#include "config/advice/warnings.h"
-#include "config/formats/configfile.h"
+#include "common/files/advice/warnings.h"
+#include "common/files/formats/configfile.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"
 #include "result.h"

@@ -6,7 +6,7 @@
 #include "client/catalog/collectionparser.h"
 #include "client/jobs/resourcetexts.h"
 #include "client/transport/clusterclient.h"
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "resource/token.h"
 
 #include <utility>

@@ -4,7 +4,7 @@
 #include "client/jobs/requestqueue.h"
 
 #include "client/transport/clusterclient.h"
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
 
 #include <QHash>

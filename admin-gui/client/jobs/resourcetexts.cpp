@@ -3,8 +3,8 @@
 
 #include "client/jobs/resourcetexts.h"
 
-#include "config/formats/format.h"
-#include "config/values/secretreferences.h"
+#include "common/files/formats/format.h"
+#include "common/values/secretreferences.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "client/transport/httpclient.h"
-#include "config/signin/loginflow.h"
+#include "common/api/signin/loginflow.h"
 
 #include <QTimer>
 

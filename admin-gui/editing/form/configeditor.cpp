@@ -5,7 +5,7 @@
 
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
-#include "config/instances/instanceconfig.h"
+#include "common/files/patches/instanceconfig.h"
 #include "editing/form/patchbar.h"
 #include "editor/errortext.h"
 #include "editor/jsoneditor.h"

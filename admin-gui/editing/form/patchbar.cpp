@@ -3,8 +3,8 @@
 
 #include "editing/form/patchbar.h"
 
-#include "config/text/names.h"
-#include "config/values/memberindex.h"
+#include "common/text/names.h"
+#include "common/values/memberindex.h"
 #include "editor/pane/codepane.h"
 #include "resource/application.h"
 #include "shell/language/keeptranslated.h"

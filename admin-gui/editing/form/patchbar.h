@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/instances/patches.h"
+#include "common/files/patches/patches.h"
 
 #include <QByteArrayList>
 #include <QMap>

@@ -3,12 +3,12 @@
 
 #include "editing/form/patchedit.h"
 
-#include "config/differences/difference.h"
-#include "config/editing/spelling.h"
-#include "config/instances/instanceconfig.h"
-#include "config/instances/patches.h"
-#include "config/instances/writtenvalues.h"
-#include "config/values/memberindex.h"
+#include "common/files/differences/difference.h"
+#include "common/files/editing/spelling.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/patches.h"
+#include "common/files/patches/writtenvalues.h"
+#include "common/values/memberindex.h"
 #include "editor/text/jsontext.h"
 #include "editor/text/masking.h"
 #include "resource/application.h"

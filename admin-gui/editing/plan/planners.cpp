@@ -7,7 +7,7 @@
 #include "client/catalog/catalog.h"
 #include "client/jobs/resourcetexts.h"
 #include "client/transport/timeparser.h"
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "store/entitytag.h"
 
 #include <QCoreApplication>

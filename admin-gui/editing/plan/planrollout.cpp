@@ -4,8 +4,8 @@
 #include "editing/plan/planrollout.h"
 
 #include "client/jobs/applicationfile.h"
-#include "config/formats/configfile.h"
-#include "config/values/secretreferences.h"
+#include "common/files/formats/configfile.h"
+#include "common/values/secretreferences.h"
 #include "editing/plan/planeffects.h"
 #include "resource/application.h"
 #include "resource/policy.h"

@@ -3,7 +3,7 @@
 
 #include "editing/plan/rolloutfields.h"
 
-#include "config/rollout/rolloutwaves.h"
+#include "common/api/rollouts/rolloutwaves.h"
 #include "resource/policy.h"
 #include "rollout/records/rolloutoptions.h"
 #include "shell/look/boxes.h"

@@ -5,7 +5,7 @@
 
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
-#include "config/advice/guessformat.h"
+#include "common/files/advice/guessformat.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/resource/fileexchange.h"

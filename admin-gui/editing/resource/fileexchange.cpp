@@ -7,7 +7,7 @@
 #include "client/jobs/exportjob.h"
 #include "client/jobs/exportparser.h"
 #include "client/transport/clusterclient.h"
-#include "config/signin/contextfile.h"
+#include "common/api/signin/contextfile.h"
 #include "editing/resource/importplan.h"
 #include "shell/banner/bannerstack.h"
 

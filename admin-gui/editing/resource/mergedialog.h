@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/formats/configfile.h"
+#include "common/files/formats/configfile.h"
 #include "editor/jsoneditor.h"
 
 #include <QByteArray>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "editor/pane/editortheme.h"
 #include "editor/pane/scintilla.h"
 #include "editor/text/jsontext.h"

@@ -3,8 +3,8 @@
 
 #include "editor/text/changeset.h"
 
-#include "config/differences/difference.h"
-#include "config/values/secretreferences.h"
+#include "common/files/differences/difference.h"
+#include "common/values/secretreferences.h"
 #include "editor/text/filechanges.h"
 #include "editor/text/jsontext.h"
 #include "resource/document.h"

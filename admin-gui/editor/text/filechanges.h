@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/differences/difference.h"
-#include "config/editing/editing.h"
+#include "common/files/differences/difference.h"
+#include "common/files/editing/editing.h"
 #include "editor/text/changeset.h"
 #include "editor/text/versionpair.h"
 

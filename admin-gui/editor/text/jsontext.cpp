@@ -3,8 +3,8 @@
 
 #include "editor/text/jsontext.h"
 
-#include "config/text/encoding.h"
-#include "config/values/jsonsyntax.h"
+#include "common/text/encoding.h"
+#include "common/values/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 #include "resource/resourcepath.h"

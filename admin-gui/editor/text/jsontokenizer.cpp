@@ -3,8 +3,8 @@
 
 #include "editor/text/jsontokenizer.h"
 
-#include "config/text/encoding.h"
-#include "config/values/jsonscanner.h"
+#include "common/text/encoding.h"
+#include "common/values/jsonscanner.h"
 
 #include <algorithm>
 #include <cctype>

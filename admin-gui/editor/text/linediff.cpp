@@ -3,7 +3,7 @@
 
 #include "editor/text/linediff.h"
 
-#include "config/differences/itemchanges.h"
+#include "common/files/differences/itemchanges.h"
 
 #include <algorithm>
 #include <string_view>

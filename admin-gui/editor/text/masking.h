@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "config/differences/difference.h"
-#include "config/formats/configfile.h"
-#include "config/formats/outline.h"
-#include "config/masking/secrets.h"
+#include "common/files/differences/difference.h"
+#include "common/files/formats/configfile.h"
+#include "common/files/formats/outline.h"
+#include "common/files/masking/secrets.h"
 #include "resource/resourcepath.h"
 
 #include <QByteArray>

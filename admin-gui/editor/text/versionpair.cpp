@@ -3,7 +3,7 @@
 
 #include "editor/text/versionpair.h"
 
-#include "config/values/secretreferences.h"
+#include "common/values/secretreferences.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 

@@ -4,7 +4,7 @@
 #include "pages/applications/applicationspage.h"
 
 #include "client/transport/clusterclient.h"
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/form/patchbar.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "client/catalog/statuswatch.h"
-#include "config/values/value.h"
+#include "common/values/value.h"
 #include "editing/pagecontext.h"
 #include "models/rowmodel.h"
 

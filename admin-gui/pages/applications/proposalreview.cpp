@@ -4,7 +4,7 @@
 #include "pages/applications/proposalreview.h"
 
 #include "client/transport/clusterclient.h"
-#include "config/text/names.h"
+#include "common/text/names.h"
 #include "editing/plan/planeffects.h"
 #include "models/agetext.h"
 #include "rollout/requests/reviews.h"

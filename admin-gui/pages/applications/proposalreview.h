@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/rolloutrisks.h"
+#include "common/api/rollouts/rolloutrisks.h"
 #include "resource/policy.h"
 #include "rollout/records/proposal.h"
 

@@ -5,7 +5,7 @@
 
 #include "charts/plots/timeplot.h"
 #include "client/transport/timeparser.h"
-#include "config/rollout/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrecord.h"
 #include "shell/look/boxes.h"
 
 #include <QLocale>

@@ -3,7 +3,7 @@
 
 #include "pages/applications/runningdiff.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "editing/resource/resourceeditor.h"
 #include "pages/applications/instancemodel.h"
 #include "pages/applications/rolloutview.h"

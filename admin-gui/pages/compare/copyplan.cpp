@@ -4,8 +4,8 @@
 #include "pages/compare/copyplan.h"
 
 #include "client/jobs/resourcetexts.h"
-#include "config/formats/format.h"
-#include "config/values/secretreferences.h"
+#include "common/files/formats/format.h"
+#include "common/values/secretreferences.h"
 #include "editing/resource/importplan.h"
 #include "editor/text/changeset.h"
 

@@ -3,8 +3,8 @@
 
 #include "pages/policies/policyform.h"
 
-#include "config/formats/format.h"
-#include "config/presets/policypreset.h"
+#include "common/api/presets/policypreset.h"
+#include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
 #include "shell/look/controls.h"
 

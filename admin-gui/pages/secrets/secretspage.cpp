@@ -4,7 +4,7 @@
 #include "pages/secrets/secretspage.h"
 
 #include "client/jobs/resourcetexts.h"
-#include "config/values/secretreferences.h"
+#include "common/values/secretreferences.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/namefield.h"
 #include "pages/secrets/secretdetail.h"

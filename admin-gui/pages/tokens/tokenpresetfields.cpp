@@ -4,9 +4,9 @@
 #include "pages/tokens/tokenpresetfields.h"
 
 #include "client/catalog/catalog.h"
-#include "config/formats/format.h"
-#include "config/values/jsonsyntax.h"
-#include "config/values/secretreferences.h"
+#include "common/files/formats/format.h"
+#include "common/values/jsonsyntax.h"
+#include "common/values/secretreferences.h"
 #include "editing/pagecontext.h"
 #include "editing/resource/createdialog.h"
 #include "editor/jsoneditor.h"

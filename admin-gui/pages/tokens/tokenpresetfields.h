@@ -4,7 +4,7 @@
 #pragma once
 
 #include "client/transport/httpclient.h"
-#include "config/presets/tokenpreset.h"
+#include "common/api/presets/tokenpreset.h"
 
 #include <QWidget>
 

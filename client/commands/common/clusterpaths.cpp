@@ -4,8 +4,8 @@
 #include "commands/common/clusterpaths.h"
 #include "base/apipath.h"
 #include "base/membersplitter.h"
-#include "config/text/names.h"
-#include "config/text/spelling.h"
+#include "common/text/names.h"
+#include "common/text/spelling.h"
 
 #include <algorithm>
 #include <map>

@@ -11,8 +11,8 @@
 #include "commands/common/nodeoptions.h"
 #include "commands/common/options.h"
 #include "commands/common/optionsfile.h"
-#include "config/text/duration.h"
-#include "config/text/spelling.h"
+#include "common/text/duration.h"
+#include "common/text/spelling.h"
 
 #include <CLI/CLI.hpp>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "commands/common/hints.h"
-#include "config/text/spelling.h"
+#include "common/text/spelling.h"
 
 #include <algorithm>
 #include <array>

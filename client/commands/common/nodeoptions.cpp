@@ -4,7 +4,7 @@
 #include "commands/common/nodeoptions.h"
 #include "base/output.h"
 #include "base/proxy.h"
-#include "config/text/names.h"
+#include "common/text/names.h"
 #include "net/contexts.h"
 #include "process/tokencommand.h"
 

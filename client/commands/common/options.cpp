@@ -4,12 +4,12 @@
 #include "commands/common/options.h"
 #include "base/apipath.h"
 #include "base/output.h"
-#include "config/formats/format.h"
-#include "config/rollout/rolloutturns.h"
-#include "config/rollout/rolloutwaves.h"
-#include "config/text/encoding.h"
-#include "config/text/names.h"
-#include "config/text/webencoding.h"
+#include "common/api/rollouts/rolloutturns.h"
+#include "common/api/rollouts/rolloutwaves.h"
+#include "common/files/formats/format.h"
+#include "common/text/encoding.h"
+#include "common/text/names.h"
+#include "common/text/webencoding.h"
 #include "net/copies.h"
 
 #include <algorithm>

@@ -3,9 +3,9 @@
 
 #include "commands/common/optionsfile.h"
 #include "base/output.h"
-#include "config/formats/parsers.h"
-#include "config/text/encoding.h"
-#include "config/text/spelling.h"
+#include "common/files/formats/parsers.h"
+#include "common/text/encoding.h"
+#include "common/text/spelling.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -6,10 +6,10 @@
 #include "base/output.h"
 #include "commands/common/commandline.h"
 #include "commands/common/options.h"
-#include "config/formats/format.h"
-#include "config/rollout/stepsizes.h"
-#include "config/text/encoding.h"
-#include "config/text/names.h"
+#include "common/api/rollouts/stepsizes.h"
+#include "common/files/formats/format.h"
+#include "common/text/encoding.h"
+#include "common/text/names.h"
 
 #include <algorithm>
 #include <cstddef>

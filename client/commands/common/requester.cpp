@@ -6,7 +6,7 @@
 #include "base/document.h"
 #include "base/output.h"
 #include "commands/common/clusterpaths.h"
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 

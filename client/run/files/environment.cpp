@@ -3,7 +3,7 @@
 
 #include "run/files/environment.h"
 #include "base/output.h"
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 
 #include <unistd.h>
 

@@ -3,7 +3,7 @@
 
 #include "run/host/registration.h"
 #include "base/output.h"
-#include "config/values/jsonsyntax.h"
+#include "common/values/jsonsyntax.h"
 #include "net/watchposition.h"
 
 #include <arpa/inet.h>

@@ -3,7 +3,7 @@
 
 #include "run/host/rolloutreporter.h"
 #include "base/output.h"
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
 #include "run/host/registration.h"
 
 #include <chrono>

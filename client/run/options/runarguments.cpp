@@ -4,8 +4,8 @@
 #include "run/options/runarguments.h"
 #include "base/output.h"
 #include "base/proxy.h"
-#include "config/rollout/rolloutstate.h"
-#include "config/text/names.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "common/text/names.h"
 #include "run/files/writetarget.h"
 #include "run/options/verifycommand.h"
 

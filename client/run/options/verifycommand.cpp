@@ -3,7 +3,7 @@
 
 #include "run/options/verifycommand.h"
 
-#include "config/text/names.h"
+#include "common/text/names.h"
 
 #include <algorithm>
 #include <utility>

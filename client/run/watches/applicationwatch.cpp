@@ -3,7 +3,7 @@
 
 #include "run/watches/applicationwatch.h"
 #include "base/output.h"
-#include "config/instances/patches.h"
+#include "common/files/patches/patches.h"
 
 #include <chrono>
 #include <utility>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/offer.h"
-#include "config/rollout/candidaterule.h"
+#include "common/api/rollouts/candidaterule.h"
 #include "net/nodes.h"
 #include "net/offline.h"
 #include "run/run.h"

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/editing/secretvalues.h"
-#include "config/values/secretreferences.h"
+#include "common/files/editing/secretvalues.h"
+#include "common/values/secretreferences.h"
 #include "net/nodes.h"
 
 #include <cstddef>

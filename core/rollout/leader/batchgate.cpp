@@ -3,8 +3,8 @@
 
 #include "rollout/leader/batchgate.h"
 
-#include "config/rollout/rolloutrecord.h"
-#include "rollout/instances/instances.h"
+#include "common/api/rollouts/rolloutrecord.h"
+#include "instances/instances.h"
 
 #include <algorithm>
 #include <chrono>

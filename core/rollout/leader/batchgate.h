@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "rollout/instances/serviceturns.h"
-#include "rollout/instances/watchedhost.h"
+#include "instances/watchedhost.h"
+#include "turns/serviceturns.h"
 
 #include <map>
 #include <optional>

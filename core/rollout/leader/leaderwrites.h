@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/instances/hostreport.h"
+#include "instances/hostreport.h"
 #include "store/batch.h"
 
 #include <functional>

@@ -3,8 +3,8 @@
 
 #include "rollout/leader/metricwatch.h"
 
-#include "config/formats/format.h"
-#include "config/text/duration.h"
+#include "common/files/formats/format.h"
+#include "common/text/duration.h"
 #include "rollout/records/recordmembers.h"
 
 #include <algorithm>

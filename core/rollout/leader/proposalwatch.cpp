@@ -3,13 +3,13 @@
 
 #include "rollout/leader/proposalwatch.h"
 
-#include "rollout/instances/latecomers.h"
 #include "rollout/leader/stepwatch.h"
 #include "rollout/records/recordmembers.h"
 #include "rollout/requests/policyrules.h"
 #include "rollout/requests/reviews.h"
 #include "rollout/requests/startrequest.h"
 #include "store/recordfields.h"
+#include "turns/latecomers.h"
 
 #include <algorithm>
 #include <utility>

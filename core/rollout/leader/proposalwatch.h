@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/instances/hostreport.h"
+#include "instances/hostreport.h"
 #include "rollout/leader/leaderwrites.h"
 #include "rollout/leader/metricwatch.h"
 #include "rollout/records/proposal.h"

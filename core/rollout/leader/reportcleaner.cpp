@@ -3,7 +3,7 @@
 
 #include "rollout/leader/reportcleaner.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "resource/statusrecords.h"
 #include "rollout/records/rollout.h"
 

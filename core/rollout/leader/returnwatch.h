@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/instances/watchedhost.h"
+#include "instances/watchedhost.h"
 #include "rollout/leader/batchgate.h"
 
 #include <optional>

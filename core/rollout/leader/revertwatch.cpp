@@ -3,7 +3,7 @@
 
 #include "rollout/leader/revertwatch.h"
 
-#include "config/text/names.h"
+#include "common/text/names.h"
 #include "resource/policy.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/proposal.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/instances/refusals.h"
+#include "instances/refusals.h"
 #include "rollout/leader/leaderwrites.h"
 
 #include <array>

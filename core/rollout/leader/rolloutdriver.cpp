@@ -3,9 +3,9 @@
 
 #include "rollout/leader/rolloutdriver.h"
 
-#include "rollout/instances/latecomers.h"
 #include "rollout/requests/patchedchange.h"
 #include "store/recordfields.h"
+#include "turns/latecomers.h"
 
 #include <algorithm>
 #include <iterator>

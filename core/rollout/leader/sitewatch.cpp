@@ -3,8 +3,8 @@
 
 #include "rollout/leader/sitewatch.h"
 
-#include "config/formats/format.h"
-#include "rollout/instances/instances.h"
+#include "common/files/formats/format.h"
+#include "instances/instances.h"
 #include "rollout/records/recordmembers.h"
 
 #include <algorithm>

@@ -3,9 +3,9 @@
 
 #include "rollout/records/failedpins.h"
 
-#include "config/formats/configfile.h"
-#include "config/formats/format.h"
-#include "config/values/secretreferences.h"
+#include "common/files/formats/configfile.h"
+#include "common/files/formats/format.h"
+#include "common/values/secretreferences.h"
 #include "rollout/records/recordmembers.h"
 #include "store/recordfields.h"
 

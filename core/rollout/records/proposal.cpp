@@ -3,7 +3,7 @@
 
 #include "rollout/records/proposal.h"
 
-#include "config/rollout/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrecord.h"
 #include "resource/token.h"
 #include "rollout/records/recordmembers.h"
 #include "rollout/records/rollout.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/rolloutstate.h"
+#include "common/api/rollouts/rolloutstate.h"
 #include "resource/document.h"
 #include "resource/person.h"
 #include "rollout/records/rolloutoptions.h"

@@ -3,7 +3,7 @@
 
 #include "rollout/records/recordmembers.h"
 
-#include "config/values/jsonsyntax.h"
+#include "common/values/jsonsyntax.h"
 #include "rollout/records/rollout.h"
 
 #include <QDate>

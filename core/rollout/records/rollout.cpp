@@ -3,8 +3,8 @@
 
 #include "rollout/records/rollout.h"
 
-#include "config/formats/format.h"
-#include "config/rollout/rolloutrecord.h"
+#include "common/api/rollouts/rolloutrecord.h"
+#include "common/files/formats/format.h"
 #include "resource/policy.h"
 #include "rollout/records/recordmembers.h"
 #include "store/entitytag.h"

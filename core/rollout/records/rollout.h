@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "config/rollout/hostcause.h"
-#include "config/rollout/rolloutstate.h"
-#include "config/rollout/rolloutturns.h"
-#include "config/rollout/rolloutwaves.h"
+#include "common/api/rollouts/hostcause.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/rollouts/rolloutturns.h"
+#include "common/api/rollouts/rolloutwaves.h"
 #include "resource/document.h"
 #include "resource/metricgate.h"
 #include "store/record.h"

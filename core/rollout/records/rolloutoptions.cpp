@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "rollout/records/rolloutoptions.h"
-#include "config/rollout/stepsizes.h"
+#include "common/api/rollouts/stepsizes.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "rollout/records/rollout.h"
 
 #include <QList>

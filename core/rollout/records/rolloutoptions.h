@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/rollout/rolloutturns.h"
-#include "config/rollout/rolloutwaves.h"
+#include "common/api/rollouts/rolloutturns.h"
+#include "common/api/rollouts/rolloutwaves.h"
 #include "resource/metricgate.h"
 #include "resource/problem.h"
 #include "result.h"

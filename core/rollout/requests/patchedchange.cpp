@@ -3,8 +3,8 @@
 
 #include "rollout/requests/patchedchange.h"
 
-#include "config/editing/editing.h"
-#include "config/text/names.h"
+#include "common/files/editing/editing.h"
+#include "common/text/names.h"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "config/instances/instanceconfig.h"
-#include "config/instances/patches.h"
-#include "rollout/instances/hostreport.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/patches.h"
+#include "instances/hostreport.h"
 
 #include <array>
 #include <map>

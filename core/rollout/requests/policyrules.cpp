@@ -3,15 +3,15 @@
 
 #include "rollout/requests/policyrules.h"
 
-#include "config/formats/configfile.h"
+#include "common/files/formats/configfile.h"
+#include "instances/instances.h"
+#include "instances/watchedhost.h"
 #include "resource/application.h"
-#include "rollout/instances/instances.h"
-#include "rollout/instances/serviceturns.h"
-#include "rollout/instances/watchedhost.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
 #include "store/schemacheck.h"
 #include "store/version.h"
+#include "turns/serviceturns.h"
 
 #include <algorithm>
 #include <map>

@@ -3,8 +3,8 @@
 
 #pragma once
 
+#include "instances/hostreport.h"
 #include "resource/policy.h"
-#include "rollout/instances/hostreport.h"
 #include "rollout/records/rollout.h"
 #include "rollout/records/rolloutoptions.h"
 #include "store/store.h"

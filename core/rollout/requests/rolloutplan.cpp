@@ -3,10 +3,10 @@
 
 #include "rollout/requests/rolloutplan.h"
 
-#include "config/rollout/rolloutrisks.h"
+#include "common/api/rollouts/rolloutrisks.h"
+#include "instances/instances.h"
 #include "resource/policy.h"
 #include "resource/somenames.h"
-#include "rollout/instances/instances.h"
 #include "rollout/records/proposal.h"
 #include "rollout/requests/patchedchange.h"
 #include "rollout/requests/stepplanner.h"

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/advice/apiwarning.h"
-#include "rollout/instances/hostreport.h"
+#include "common/api/warnings/apiwarning.h"
+#include "instances/hostreport.h"
 #include "rollout/records/rollout.h"
 #include "rollout/records/rolloutoptions.h"
 #include "store/store.h"

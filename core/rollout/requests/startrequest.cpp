@@ -3,10 +3,9 @@
 
 #include "rollout/requests/startrequest.h"
 
-#include "config/formats/format.h"
-#include "config/rollout/rolloutrisks.h"
-#include "rollout/instances/instances.h"
-#include "rollout/instances/serviceturns.h"
+#include "common/api/rollouts/rolloutrisks.h"
+#include "common/files/formats/format.h"
+#include "instances/instances.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/recordmembers.h"
 #include "rollout/requests/patchedchange.h"
@@ -16,6 +15,7 @@
 #include "store/batch.h"
 #include "store/hash128.h"
 #include "store/recordfields.h"
+#include "turns/serviceturns.h"
 
 #include <algorithm>
 #include <ranges>

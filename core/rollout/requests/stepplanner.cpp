@@ -3,7 +3,7 @@
 
 #include "rollout/requests/stepplanner.h"
 
-#include "config/rollout/stepsizes.h"
+#include "common/api/rollouts/stepsizes.h"
 
 #include <algorithm>
 #include <set>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/instances/hostreport.h"
+#include "instances/hostreport.h"
 #include "rollout/records/rollout.h"
 #include "rollout/records/rolloutoptions.h"
 

@@ -4,7 +4,7 @@
 #include "rest/access/issuerkeys.h"
 
 #include "access/trustanchors.h"
-#include "config/signin/loginflow.h"
+#include "common/api/signin/loginflow.h"
 #include "http/boundedrequest.h"
 #include "http/textfile.h"
 #include "logging.h"

@@ -3,7 +3,7 @@
 
 #include "rest/access/requestnote.h"
 
-#include "config/values/jsonsyntax.h"
+#include "common/values/jsonsyntax.h"
 #include "logging.h"
 #include "resource/token.h"
 

@@ -3,7 +3,7 @@
 
 #include "rest/consul/consulcatalog.h"
 
-#include "config/values/jsonsyntax.h"
+#include "common/values/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "store/hash128.h"
 

@@ -3,8 +3,8 @@
 
 #include "rest/consul/consulkeys.h"
 
-#include "config/formats/configfile.h"
-#include "config/values/consulwalk.h"
+#include "common/files/formats/configfile.h"
+#include "common/values/consulwalk.h"
 #include "resource/canonicaljson.h"
 #include "store/hash128.h"
 

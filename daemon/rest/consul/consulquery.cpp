@@ -3,7 +3,7 @@
 
 #include "rest/consul/consulquery.h"
 
-#include "config/values/jsonsyntax.h"
+#include "common/values/jsonsyntax.h"
 #include "discovery/consulservice.h"
 #include "resource/canonicaljson.h"
 #include "rest/read.h"

@@ -3,7 +3,7 @@
 
 #include "rest/handlers/applicationhandler.h"
 
-#include "config/values/jsonsyntax.h"
+#include "common/values/jsonsyntax.h"
 #include "http/requestbody.h"
 #include "rest/read.h"
 #include "rest/writes/httpwrite.h"

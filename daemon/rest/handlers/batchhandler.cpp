@@ -3,7 +3,7 @@
 
 #include "rest/handlers/batchhandler.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "http/httpworker.h"
 #include "resource/canonicaljson.h"
 #include "rest/access/accesscontrol.h"

@@ -3,13 +3,13 @@
 
 #include "rest/handlers/instanceshandler.h"
 
-#include "config/values/jsonsyntax.h"
+#include "common/values/jsonsyntax.h"
+#include "instances/instances.h"
 #include "resource/statusrecords.h"
 #include "rest/handlers/statuslisthandler.h"
 #include "rest/jsontext.h"
 #include "rest/largerequests.h"
 #include "rest/streams/longpolls.h"
-#include "rollout/instances/instances.h"
 #include "rollout/records/recordmembers.h"
 #include "status/statusservice.h"
 

@@ -3,7 +3,7 @@
 
 #include "rest/handlers/patchhandler.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "resource/application.h"
 #include "resource/mergepatch.h"
 #include "rest/writes/httpwrite.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/rollout/rolloutstate.h"
-#include "config/text/names.h"
+#include "common/api/rollouts/rolloutstate.h"
+#include "common/text/names.h"
 #include "resource/policy.h"
 #include "rest/handlers/handlers.h"
 #include "rest/writes/httpwrite.h"

@@ -3,8 +3,8 @@
 
 #include "rest/handlers/reviewwarnings.h"
 
-#include "config/text/names.h"
-#include "rollout/instances/instances.h"
+#include "common/text/names.h"
+#include "instances/instances.h"
 #include "rollout/requests/reviews.h"
 #include "rollout/requests/rolloutplan.h"
 #include "rollout/requests/startrequest.h"

@@ -3,7 +3,7 @@
 
 #include "rest/handlers/textsearch.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "resource/canonicaljson.h"
 
 #include <QJsonObject>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/rolloutturns.h"
+#include "common/api/rollouts/rolloutturns.h"
 #include "resource/resourcepath.h"
 #include "rest/read.h"
 #include "store/record.h"

@@ -3,7 +3,7 @@
 
 #include "rest/writes/httpwrite.h"
 
-#include "config/text/versionname.h"
+#include "common/text/versionname.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "resource/application.h"

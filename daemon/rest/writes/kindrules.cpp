@@ -5,10 +5,10 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "instances/crashloop.h"
 #include "live/serviceindex.h"
 #include "resource/statusrecords.h"
 #include "rest/writes/pinning.h"
-#include "rollout/instances/crashloop.h"
 #include "store/batch.h"
 #include "store/floors.h"
 

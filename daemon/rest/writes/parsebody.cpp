@@ -3,7 +3,7 @@
 
 #include "rest/writes/parsebody.h"
 
-#include "config/text/encoding.h"
+#include "common/text/encoding.h"
 #include "hooks/chatnotes.h"
 #include "hooks/checkpoint.h"
 #include "hooks/endpointpolicy.h"

@@ -3,18 +3,18 @@
 
 #include "rest/writes/patchrules.h"
 
-#include "config/editing/excerpts.h"
-#include "config/editing/secretvalues.h"
-#include "config/instances/instanceconfig.h"
-#include "config/instances/patches.h"
-#include "config/instances/writtenvalues.h"
-#include "config/values/memberindex.h"
+#include "common/files/editing/excerpts.h"
+#include "common/files/editing/secretvalues.h"
+#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/patches.h"
+#include "common/files/patches/writtenvalues.h"
+#include "common/values/memberindex.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "instances/oldclients.h"
 #include "resource/application.h"
 #include "resource/somenames.h"
 #include "rest/writes/pinning.h"
-#include "rollout/instances/oldclients.h"
 
 #include <algorithm>
 #include <memory>

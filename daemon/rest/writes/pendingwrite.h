@@ -3,8 +3,8 @@
 
 #pragma once
 
+#include "instances/hostreport.h"
 #include "rest/nodecontext.h"
-#include "rollout/instances/hostreport.h"
 #include "store/writerequest.h"
 
 #include <QByteArrayList>

@@ -3,7 +3,7 @@
 
 #include "rest/writes/pinning.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "rollout/requests/policyrules.h"

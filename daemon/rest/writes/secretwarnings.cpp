@@ -3,7 +3,7 @@
 
 #include "rest/writes/secretwarnings.h"
 
-#include "config/editing/secretvalues.h"
+#include "common/files/editing/secretvalues.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/access/tokenindex.h"
 #include "rest/writes/pinning.h"

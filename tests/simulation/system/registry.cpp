@@ -3,7 +3,7 @@
 
 #include "registry.h"
 
-#include "config/formats/format.h"
+#include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
 #include "store/recordfields.h"
 

@@ -6,9 +6,9 @@
 #include "live/changefeed.h"
 #include "live/liveness.h"
 #include "random.h"
-#include "rollout/instances/latecomers.h"
 #include "rollout/leader/rolloutdriver.h"
 #include "systemworld.h"
+#include "turns/latecomers.h"
 
 #include <deque>
 #include <functional>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rollout/candidaterule.h"
+#include "common/api/rollouts/candidaterule.h"
 #include "registry.h"
 #include "rules/controller.h"
 

@@ -1,0 +1,11 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+# The formats of configuration files, and the rules that the client shares with the nodes. So this library has no Qt.
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
+add_library(nesoi-common STATIC ${sources})
+set_target_properties(nesoi-common PROPERTIES AUTOMOC OFF)
+nesoi_options(nesoi-common)
+target_include_directories(nesoi-common PUBLIC ${PROJECT_SOURCE_DIR}/core)
+target_include_directories(nesoi-common SYSTEM PRIVATE ${NESOI_YAML_INCLUDE} ${NESOI_TOML_INCLUDE} ${DTL_INCLUDE_DIR})
+target_link_libraries(nesoi-common PRIVATE yaml) # By its name, so that -static picks the archive.

@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "common/api/status/statustype.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// In the order of StatusType.
+constexpr auto statusTypes = [] {
+    using enum StatusSeverity;
+    return std::to_array<StatusTraits>({
+        {"service-unhealthy", Critical},
+        {"service-down", Critical},
+        {"floor-holding", Critical},
+        {"hosts-missing", Critical},
+        {"no-leader", Critical},
+        {"node-dead", Critical},
+        {"node-cut-off", Critical},
+        {"node-disk-failing", Critical},
+        {"node-file-damaged", Critical}, // The node still works, but only until it restarts.
+        {"certificate-expired", Critical},
+        {"secret-destroyed", Critical},
+        {"token-refused", Warning},
+        {"instances-unhealthy", Warning},
+        {"name-shared", Warning},
+        {"reload-failing", Warning},
+        {"template-failing", Warning},
+        {"file-edited", Warning},
+        {"health-flapping", Warning},
+        {"instances-waiting", Warning},
+        {"service-gone", Warning},
+        {"master-lost", Warning},
+        {"application-deleted", Warning},
+        {"patch-ignored", Warning},
+        {"version-refused", Warning},
+        {"revert-blocked", Warning},
+        {"version-reverted", Warning},
+        {"rollout-rolled-back", Warning},
+        {"emergency-write", Warning},
+        {"stored-untested", Warning},
+        {"proposal-failed", Warning},
+        {"policy-deleted", Warning},
+        {"backup-restored", Warning},
+        {"node-suspect", Warning},
+        {"node-behind", Warning},
+        {"node-clock-wrong", Warning},
+        {"node-disk-low", Warning},
+        {"node-disk-slow", Warning},
+        {"node-storage-full", Warning},
+        {"secrets-key-missing", Warning},
+        {"issuer-keys-missing", Warning},
+        {"voter-absent", Warning},
+        {"voters-incomplete", Warning},
+        {"mixed-releases", Warning},
+        {"certificate-expiring", Warning},
+        {"backup-old", Warning},
+        {"token-expiring", Warning},
+        {"version-outdated", Warning},
+        {"version-kept", Warning},
+        {"hosts-expired", Warning},
+        {"web-hook-failing", Warning},
+        {"rollout-waiting", Info},
+        {"rollout-running", Info},
+        {"hosts-disabled", Info},
+        {"node-left", Info},
+        {"cluster-open", Info},
+    });
+}();
+static_assert(statusTypes.size() == statusTypeCount);
+static_assert(std::ranges::is_sorted(statusTypes, {}, &StatusTraits::severity));
+
+} // namespace
+
+const StatusTraits &traitsOf(StatusType type)
+{
+    return statusTypes.at(static_cast<std::size_t>(type));
+}
+
+std::optional<StatusType> parseStatusType(std::string_view name)
+{
+    const auto *row = std::ranges::find_if(statusTypes, [name](const StatusTraits &one) { return one.name == name; });
+    return row == statusTypes.end() ? std::nullopt : std::optional(StatusType(row - statusTypes.begin()));
+}
+
+bool isAcknowledgeable(std::optional<StatusType> type)
+{
+    using enum StatusType;
+    return type == RolloutRolledBack || type == VersionReverted || type == EmergencyWrite || type == StoredUntested
+        || type == ProposalFailed || type == BackupRestored;
+}
+
+} // namespace nesoi

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "common/files/formats/configfile.h"
+#include "common/values/secretreferences.h"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+// Which hosts are instances of an application, and what each of them gets. A change affects all instances that are
+// alive and in service, even if their patches hide it.
+
+namespace nesoi
+{
+
+/// Returns whether a key and a version in a host's attribute are as `nesoi run` writes them. Others are the user's.
+[[nodiscard]] bool isVersionOfApplication(const std::string &path, const std::string &version);
+
+/// Returns the paths and the `updated_at` of the applications of which a host is an instance.
+[[nodiscard]] std::map<std::string, std::string> usedApplications(const ConfigValue &host);
+/// Returns whether a host in a list of live hosts has expired, and is there only because of a floor.
+[[nodiscard]] bool isHeldHost(const ConfigValue &host);
+
+using InstancePatches = std::vector<ConfigValue>;
+
+/// Returns the patchesOf() an application that have these patchNames().
+[[nodiscard]] InstancePatches findPatches(const ConfigValue &document, const std::vector<std::string> &names);
+
+/// The configuration of an application. A forged checksum lets file and values differ independently.
+struct InstanceConfig {
+    ConfigFile file{};
+    ConfigValue values{};
+    SecretPins pins{};
+    SecretNames marks{};
+
+    [[nodiscard]] static InstanceConfig of(const ConfigValue &document); ///< Without the patches.
+    [[nodiscard]] static InstanceConfig ofFile(const ConfigFile &file); ///< Without pins.
+
+    /// Makes this what an instance with these patches gets. JSON is printed again if they change a value, and other
+    /// files are edited. Only the pins and marks remain that the values refer to. If a patch cannot be written, this
+    /// returns sentences that quote no value, and no program may get the result.
+    [[nodiscard]] std::optional<std::string> applyPatches(const InstancePatches &patches);
+    bool operator==(const InstanceConfig &other) const;
+};
+
+} // namespace nesoi

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "common/values/value.h"
+
+#include <vector>
+
+namespace nesoi
+{
+
+/// Returns the parts of a configuration that a JSON Schema may mark `writeOnly`.
+///
+/// Nothing is validated, so that this also works for a configuration that violates the schema. Instead, each branch of
+/// `anyOf`, `oneOf` and `if` counts, and each pattern of `patternProperties` matches every member.
+[[nodiscard]] std::vector<const ConfigValue *> findWriteOnlyValues(const ConfigValue &config,
+                                                                   const ConfigValue &schema);
+
+} // namespace nesoi

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "instances/refusals.h"
+
+#include "instances/oldclients.h"
+
+#include <algorithm>
+#include <map>
+
+namespace nesoi
+{
+
+namespace
+{
+
+bool isInCoveredService(const Store &store, const ResourcePath &host)
+{
+    return bool(store.policyOf(host.collection()));
+}
+
+bool countsForRevert(const Store &store, const RefusalRule &rule, const ResourcePath &host)
+{
+    return !rule.needsPolicy || isInCoveredService(store, host);
+}
+
+bool blamesVersion(const RefusalRule &rule, const ReportedVersions &versions, const Record &application)
+{
+    const bool needsSecondTrial = versions.turnFor(application) >= TurnState::Suspected;
+    return versions.refuses(application) && (rule.isBlamed || !needsSecondTrial);
+}
+
+RefusalRule findRefusalRule(const Store &store, const Record &application, const std::vector<Instance> &instances)
+{
+    RefusalRule rule;
+    // These need not be alive, or other services would decide whenever production restarts or is cut off.
+    rule.needsPolicy = std::ranges::any_of(instances, [&](const Instance &instance) {
+        return (instance.isTrusted || instance.tokenRefusal) && isInCoveredService(store, instance.path);
+    });
+    const auto isReported = [&](TurnState state) {
+        return std::ranges::any_of(instances, [&](const Instance &instance) {
+            return instance.runs() && instance.versions.turnFor(application) == state
+                && countsForRevert(store, rule, instance.path);
+        });
+    };
+    rule.isBlamed = isReported(TurnState::Blamed) && !isReported(TurnState::Cleared);
+    return rule;
+}
+
+} // namespace
+
+bool mayHaveRefusals(const Record &host)
+{
+    return !topLevelMember(host.body(), host_attribute::refused).isNull();
+}
+
+RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, const Record &application)
+{
+    const ResourcePath path = application.path();
+    RefusalTally tally{.hosts = std::ssize(store.recordsMentioning(path, ResourceKind::Host))};
+    for (const Instance &instance : instancesOf(store, isAlive, path, {.filter = mayHaveRefusals})) {
+        tally.isOpen = tally.isOpen || instance.versions.refused >= application.time.toMicroseconds();
+        if (instance.runs() && instance.versions.refuses(application))
+            ++tally.refused;
+    }
+    if (tally.refused == 0)
+        return tally;
+    const std::vector<Instance> all = instancesOf(store, isAlive, path);
+    tally.rule = findRefusalRule(store, application, all);
+    for (const Instance &instance : all) {
+        const ReportedVersions &versions = instance.versions;
+        if (!instance.isTrusted || !countsForRevert(store, tally.rule, instance.path))
+            continue;
+        const bool isInterrupted
+            = instance.report && !topLevelMember(instance.report->body(), host_attribute::interrupted).isNull();
+        if ((instance.state == InstanceState::Restarting || isInterrupted)
+            && !blamesVersion(tally.rule, versions, application))
+            tally.restarts.push_back(instance.since);
+        if (!instance.runs() || versions == ReportedVersions())
+            continue;
+        ++tally.instances;
+        tally.services.insert(instance.path.collection());
+        if (!blamesVersion(tally.rule, versions, application))
+            continue;
+        ++tally.blaming;
+        if (versions.used == 0 || versions.used != application.replaces.toMicroseconds())
+            continue;
+        if (tally.returned++ == 0)
+            tally.cause = instance.use->refusal.cause;
+        tally.returnedHosts.push_back(instance.host);
+    }
+    return tally;
+}
+
+std::vector<ResourcePath> RefusalTally::findCompanions(const Store &store, const IsHostAlive &isAlive,
+                                                       const Record &application, RefusalRule::Cache &rules) const
+{
+    const auto counts = [&](const Record &host, const ReportedVersions &versions, const Record &other) {
+        const auto [entry, isNew] = rules.try_emplace(other.path());
+        if (isNew)
+            entry->second = findRefusalRule(store, other, instancesOf(store, isAlive, other.path()));
+        return countsForRevert(store, entry->second, host.path()) && blamesVersion(entry->second, versions, other);
+    };
+    std::map<ResourcePath, qint64> votes;
+    for (const RecordPointer &host : returnedHosts) {
+        for (const auto &[path, versions] : ReportedVersions::parse(*host)) {
+            const RecordPointer other = store.find(path);
+            if (other && path != application.path() && !versions.isOnlyWaiting())
+                votes[path] += versions.refuses(*other) && counts(*host, versions, *other) ? 1 : -1;
+        }
+    }
+    std::vector<ResourcePath> companions;
+    for (const auto &[other, vote] : votes) {
+        if (vote > 0)
+            companions.push_back(other);
+    }
+    return companions;
+}
+
+bool RefusalTally::awaitsRestarts(const Store &store, const Record &application, qint64 now) const
+{
+    // Compat(0.4.0): Its instances leave only a tombstone while they restart, which does not name their applications.
+    const auto isCovered = [&](const RecordPointer &deleted) { return isInCoveredService(store, deleted->path()); };
+    if (!rule.needsPolicy && now < application.time.toMicroseconds() + Rollout::defaultTimeout
+        && std::ranges::any_of(guessRestarts(store, application.time), isCovered))
+        return true;
+    const HybridTime since = std::max(application.time, HybridTime::fromMicroseconds(now - Rollout::defaultTimeout));
+    const qint64 known = std::ranges::count_if(restarts, [&](qint64 start) {
+        return start > since.toMicroseconds() && start < now + Rollout::defaultTimeout;
+    });
+    // After these causes, the program has had the version first, so a deleted host has had its time.
+    if (cause == HostCause::Exit || cause == HostCause::Check)
+        return 2 * returned <= instances + known;
+    const qint64 guessed = std::ranges::count_if(guessRestarts(store, since), [this](const RecordPointer &deleted) {
+        return services.contains(deleted->path().collection());
+    });
+    return 2 * returned <= instances + known + guessed;
+}
+
+} // namespace nesoi

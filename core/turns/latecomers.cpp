@@ -1,0 +1,175 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "turns/latecomers.h"
+
+#include "instances/oldclients.h"
+#include "instances/watchedhost.h"
+#include "store/recordfields.h"
+
+#include <QByteArrayList>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qint64 queueReadingPause = 1'000'000;
+/// After a longer break, a host may have waited and left for its restart unseen.
+constexpr qint64 maxQueueBreak = std::chrono::microseconds(LatecomerRule::gatheringTime).count();
+
+bool isWithinPatience(const LatePlace &place, qint64 elapsed)
+{
+    return std::chrono::microseconds(std::abs(elapsed)) < place.patience();
+}
+
+} // namespace
+
+QByteArray withLatecomerRules(const QByteArray &fields, const Rollout &rollout)
+{
+    if (rollout.waves.isEmpty() || rollout.waves.isUrgent || !rollout.maxUnavailable)
+        return fields;
+    const qint64 timeout = rollout.timeout.value_or(Rollout::defaultTimeout);
+    const qint64 bake = std::max(std::min(rollout.bake, timeout), TurnBudget::settleTime);
+    const QByteArrayList rules{toByteArray(rollout.waves.labels), toByteArray(rollout.maxUnavailable->toText()),
+                               QByteArray::number(timeout / 1000), QByteArray::number(bake / 1000)};
+    return withRecordField(fields, RecordTag::Waves, rules.join(' '));
+}
+
+Latecomers::Latecomers(const Store &store, IsHostAlive isAlive)
+    : m_store(store)
+    , m_isAlive(std::move(isAlive))
+    , m_services(store, m_isAlive)
+{
+}
+
+std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, const ResourcePath &host, qint64 now)
+{
+    const RecordPointer record = m_store.find(application);
+    if (!record)
+        return std::nullopt;
+    const auto isStale = [now](const auto &entry) { return std::abs(now - entry.second.readAt) > maxQueueBreak; };
+    if (const auto known = m_queues.find(application);
+        known == m_queues.end() || isStale(*known) || known->second.version != record->version()) {
+        std::erase_if(m_queues, isStale);
+        m_queues[application] = beginQueue(*record);
+    }
+    Queue &queue = m_queues.at(application);
+    const RecordPointer rollout = m_store.find(application.part(ResourceKind::Rollout));
+    if (std::exchange(queue.rollout, rollout) != rollout || std::abs(now - queue.readAt) >= queueReadingPause)
+        readHosts(queue, record, now);
+
+    LatePlace place = queue.common;
+    const auto member = queue.members.find(host.text());
+    if (member == queue.members.end() || !member->second.group)
+        return place;
+    const Group &group = *member->second.group;
+    place.refusedBy = group.refusedBy;
+    if (const std::optional<size_t> waiters = member->second.waitersAhead)
+        place.batchesAhead
+            = (*waiters + group.changing + queue.strangers[host.collection()]) / queue.limit.batchOf(group.size);
+    return place;
+}
+
+std::optional<LatePlace> Latecomers::placeInService(const ResourcePath &application, const ResourcePath &host,
+                                                    qint64 now)
+{
+    const RecordPointer record = m_store.find(application);
+    if (!record)
+        return std::nullopt;
+    LatePlace place = m_services.placeOf(*record, host, now);
+    const std::optional<LatePlace> inSite = hasLatecomerRules(*record) ? placeOf(application, host, now) : std::nullopt;
+    if (!inSite || (!inSite->batchesAhead && place.batchesAhead)) // A second trial
+        return place;
+    place.timeout = inSite->timeout;
+    place.bake = std::max(place.bake, inSite->bake);
+    place.refusedBy = inSite->refusedBy;
+    if (place.batchesAhead)
+        place.batchesAhead = std::max(place.batchesAhead, inSite->batchesAhead);
+    return place;
+}
+
+Latecomers::Queue Latecomers::beginQueue(const Record &application) const
+{
+    // A latecomer stays one through a change of other patches, which may have no waves.
+    constexpr QByteArrayView cautiousRules = " 1 60000 30000";
+    const QByteArrayView stored = recordFieldIn(application.fields(), RecordTag::Waves);
+    const QByteArrayList rules = (stored.isEmpty() ? cautiousRules : stored).toByteArray().split(' ');
+    Queue queue{.version = application.version(),
+                .common = {.version = application.time.toUpdatedAt().toStdString(),
+                           .timeout = std::chrono::milliseconds(rules.value(2).toUInt()),
+                           .bake = std::chrono::milliseconds(rules.value(3).toUInt())},
+                .labels = WaveLabels::parse(asStd(rules.value(0))),
+                .limit = InstanceShare::parse(asStd(rules.value(1))).value_or(InstanceShare())};
+    // Another node may have given these hosts their turn.
+    for (const RecordPointer &deleted : guessRestarts(m_store, application.time))
+        queue.members.emplace(deleted->path().text(),
+                              Member{.instance = {deleted->path()}, .seenAt = deleted->time.toMicroseconds()});
+    return queue;
+}
+
+void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint64 now) const
+{
+    const ResourcePath path = application->path();
+    const RecordPointer &rollout = queue.rollout;
+    queue.common.isPaused = rollout && rolloutBaseOf(rollout->body()) == queue.version
+        && !isRolloutSettled(*rollout, application, turnsIn(m_store.find(path.part(ResourceKind::Turns))));
+    queue.readAt = now;
+    const auto earlier = [&queue](const ResourcePath &host) {
+        const auto member = queue.members.find(host.text());
+        return member == queue.members.end() ? nullptr : &member->second.instance;
+    };
+    for (const Instance &instance : instancesOf(m_store, m_isAlive, path, {.now = now, .earlier = earlier})) {
+        const bool isChanging
+            = instance.state == InstanceState::Restarting || instance.versions.lateState == LateState::Trying;
+        if (!instance.isTrusted || (!instance.host && !isChanging && instance.state == InstanceState::Stopped)) {
+            queue.members.erase(instance.path.text());
+        } else if (instance.use && (instance.host || isChanging)) {
+            Group &group = queue.groups[{instance.path.collection(), instance.siteAmong(queue.labels)}];
+            queue.members.insert_or_assign(instance.path.text(),
+                                           Member{instance, &group, instance.versions.refuses(*application),
+                                                  instance.host ? now : instance.since});
+        }
+    }
+    std::erase_if(queue.members,
+                  [&](const auto &entry) { return !isWithinPatience(queue.common, now - entry.second.seenAt); });
+    for (auto &[name, group] : queue.groups)
+        group = {};
+    queue.strangers.clear();
+    for (auto &[host, member] : queue.members)
+        count(queue, member);
+}
+
+/// Call it in the order of the hosts' names.
+void Latecomers::count(Queue &queue, Member &member)
+{
+    const ResourcePath &host = member.instance.path;
+    member.waitersAhead.reset();
+    if (!member.group) {
+        ++queue.strangers[host.collection()];
+        return;
+    }
+    const HostReport &report = *member.instance.use;
+    Group &group = *member.group;
+    const bool isDeleted = !member.instance.host || member.seenAt != queue.readAt;
+    const bool isChanging = report.lateState == LateState::Trying
+        || (isDeleted && (member.hasRefused || asStd(report.usedVersion) != queue.common.version));
+    if (!isChanging && (isDeleted || !member.instance.isAlive()))
+        return;
+    ++group.size;
+    const bool hasMissedRollback
+        = !member.hasRefused && !report.lateState && asStd(report.usedVersion) > queue.common.version;
+    if (member.hasRefused)
+        group.refusedBy = host.text().toStdString();
+    if (isChanging || hasMissedRollback)
+        ++group.changing;
+    else if (report.lateState && !member.hasRefused)
+        member.waitersAhead = group.waiting++;
+}
+
+} // namespace nesoi

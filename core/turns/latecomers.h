@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "common/api/rollouts/latecomerrule.h"
+#include "turns/serviceturns.h"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace nesoi
+{
+
+/// Returns the fields of a promoted application. They outlast the rollout, and reach a node together with the version.
+[[nodiscard]] QByteArray withLatecomerRules(const QByteArray &fields, const Rollout &rollout);
+
+/// Tells latecomers their places. It reads the hosts of an application at most once a second, and only while they ask.
+///
+/// Not thread-safe.
+class Latecomers
+{
+public:
+    Latecomers(const Store &store, IsHostAlive isAlive);
+
+    /// Returns nothing if the application does not exist. now: cluster time, in microseconds since 1970.
+    [[nodiscard]] std::optional<LatePlace> placeOf(const ResourcePath &application, const ResourcePath &host,
+                                                   qint64 now);
+    /// Like placeOf(), but in the queue of the service. For a latecomer, the limits of its site apply, too.
+    [[nodiscard]] std::optional<LatePlace> placeInService(const ResourcePath &application, const ResourcePath &host,
+                                                          qint64 now);
+
+private:
+    using GroupName = std::pair<ResourcePath, std::string>; ///< A service and a site.
+
+    struct Group {
+        size_t size = 0;
+        size_t waiting = 0;
+        size_t changing = 0;
+        std::string refusedBy{};
+    };
+
+    /// The host of an older instance is deleted without a report while it restarts, so a queue remembers it.
+    struct Member {
+        Instance instance;
+        Group *group = nullptr; ///< Null if its site is unknown.
+        bool hasRefused = false; ///< It has refused the stored version.
+        qint64 seenAt = 0;
+        std::optional<size_t> waitersAhead{};
+    };
+
+    struct Queue {
+        RecordVersion version{};
+        LatePlace common{};
+        WaveLabels labels{};
+        InstanceShare limit{};
+        qint64 readAt = 0;
+        RecordPointer rollout{}; ///< At that time; may be null.
+        std::map<QByteArray, Member> members{}; ///< By their paths.
+        std::map<GroupName, Group> groups{};
+        std::map<ResourcePath, size_t> strangers{}; ///< For each service, the deleted hosts whose site is unknown.
+    };
+
+    [[nodiscard]] Queue beginQueue(const Record &application) const;
+    void readHosts(Queue &queue, const RecordPointer &application, qint64 now) const;
+    static void count(Queue &queue, Member &member);
+
+    const Store &m_store;
+    const IsHostAlive m_isAlive;
+    std::map<ResourcePath, Queue> m_queues; ///< By their applications.
+    ServiceTurns m_services;
+};
+
+} // namespace nesoi
