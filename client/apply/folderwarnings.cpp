@@ -3,7 +3,7 @@
 
 #include "apply/folderwarnings.h"
 #include "base/misreadvalues.h"
-#include "common/files/advice/warnings.h"
+#include "common/api/warnings/filewarnings.h"
 #include "common/files/differences/difference.h"
 #include "common/files/formats/outline.h"
 #include "common/files/formats/parsers.h"

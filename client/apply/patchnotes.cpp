@@ -4,7 +4,6 @@
 #include "apply/patchnotes.h"
 
 #include "base/output.h"
-#include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
 #include "common/text/names.h"
 #include "common/text/spelling.h"

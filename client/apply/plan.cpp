@@ -11,7 +11,7 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "base/progress.h"
-#include "common/files/advice/warnings.h"
+#include "common/api/warnings/filewarnings.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/patches/patches.h"
 #include "common/files/patches/writtenvalues.h"

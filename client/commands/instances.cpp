@@ -6,7 +6,7 @@
 #include "base/output.h"
 #include "base/versions.h"
 #include "commands/common/options.h"
-#include "common/files/patches/instanceconfig.h"
+#include "common/api/instances/hostattributes.h"
 #include "net/historypages.h"
 #include "net/instancelist.h"
 #include "net/refusal.h"

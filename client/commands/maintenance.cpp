@@ -5,7 +5,7 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
-#include "common/files/patches/instanceconfig.h"
+#include "common/api/instances/hostattributes.h"
 #include "net/copies.h"
 #include "net/hostdifferences.h"
 #include "net/refusal.h"

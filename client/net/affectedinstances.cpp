@@ -5,8 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
-#include "common/api/rollouts/rolloutstate.h"
-#include "common/files/patches/instanceconfig.h"
+#include "common/api/instances/hostattributes.h"
 
 #include <algorithm>
 #include <chrono>

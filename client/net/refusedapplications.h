@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "common/api/instances/hostattributes.h"
 #include "net/nodes.h"
 
 #include <set>

@@ -5,7 +5,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
-#include "common/files/advice/warnings.h"
+#include "common/api/warnings/filewarnings.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "rollout/earlierchanges.h"

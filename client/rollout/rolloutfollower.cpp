@@ -6,9 +6,9 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/api/rollouts/rolloutrisks.h"
 #include "common/api/rollouts/rolloutstate.h"
-#include "common/files/patches/instanceconfig.h"
 #include "net/refusal.h"
 
 #include <sys/signalfd.h>

@@ -3,7 +3,7 @@
 
 #include "template/templatehosts.h"
 
-#include "common/files/patches/instanceconfig.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/text/names.h"
 
 #include <arpa/inet.h>

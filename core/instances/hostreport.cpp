@@ -3,6 +3,7 @@
 
 #include "instances/hostreport.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
 #include "resource/token.h"
 #include "rollout/records/recordmembers.h"

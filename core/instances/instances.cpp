@@ -3,6 +3,7 @@
 
 #include "instances/instances.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
 #include "instances/crashloop.h"
 #include "resource/statusrecords.h"

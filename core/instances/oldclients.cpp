@@ -3,6 +3,7 @@
 
 #include "instances/oldclients.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "common/text/names.h"
 
 namespace nesoi

@@ -3,6 +3,7 @@
 
 #include "instances/refusals.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "instances/oldclients.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "resource/application.h"
 
-#include "common/files/advice/warnings.h"
+#include "common/api/warnings/filewarnings.h"
 #include "common/files/patches/patches.h"
 #include "common/values/jsonsyntax.h"
 #include "common/values/secretreferences.h"

@@ -3,7 +3,8 @@
 
 #include "resource/statusrecords.h"
 
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
+#include "common/text/names.h"
 
 #include <QDateTime>
 

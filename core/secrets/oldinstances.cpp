@@ -3,7 +3,7 @@
 
 #include "secrets/oldinstances.h"
 
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
 #include "common/text/names.h"
 #include "instances/instances.h"

@@ -3,7 +3,7 @@
 
 #include "store/bypass.h"
 
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/text/names.h"
 #include "resource/canonicaljson.h"
 #include "store/recordfields.h"
 

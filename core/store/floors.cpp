@@ -3,7 +3,7 @@
 
 #include "store/floors.h"
 
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "resource/canonicaljson.h"
 #include "resource/policy.h"
 #include "resource/serviceendpoint.h"

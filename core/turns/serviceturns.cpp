@@ -3,6 +3,7 @@
 
 #include "turns/serviceturns.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
 #include "instances/watchedhost.h"
 #include "resource/policy.h"

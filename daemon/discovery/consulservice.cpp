@@ -3,7 +3,7 @@
 
 #include "discovery/consulservice.h"
 
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
 

@@ -3,7 +3,7 @@
 
 #include "live/serviceindex.h"
 
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/text/names.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"

@@ -3,7 +3,9 @@
 
 #include "status/troubleindex.h"
 
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
+#include "common/api/instances/instancestate.h"
+#include "common/text/names.h"
 #include "resource/statusrecords.h"
 #include "resource/token.h"
 #include "rollout/records/recordmembers.h"

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "common/api/instances/hostattributes.h"
 #include "common/files/patches/instanceconfig.h"
 
 #include <QTest>

@@ -3,6 +3,7 @@
 
 #include "simulatedinstance.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
 #include "store/recordfields.h"
 

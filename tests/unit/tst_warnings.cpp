@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "common/files/advice/warnings.h"
+#include "common/api/warnings/filewarnings.h"
 #include "resource/canonicaljson.h"
 
 #include <QTest>

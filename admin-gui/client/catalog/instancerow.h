@@ -5,7 +5,6 @@
 
 #include "common/api/instances/instancestate.h"
 #include "common/api/rollouts/hostcause.h"
-#include "common/api/rollouts/rolloutstate.h"
 #include "instances/hostreport.h"
 
 #include <QByteArrayList>

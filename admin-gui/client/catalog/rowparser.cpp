@@ -4,9 +4,8 @@
 #include "client/catalog/rowparser.h"
 
 #include "client/transport/timeparser.h"
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
-#include "common/files/patches/instanceconfig.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

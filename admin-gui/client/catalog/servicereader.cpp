@@ -4,9 +4,8 @@
 #include "client/catalog/servicereader.h"
 
 #include "client/catalog/rowparser.h"
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
-#include "common/files/patches/instanceconfig.h"
 #include "resource/canonicaljson.h"
 
 #include <algorithm>

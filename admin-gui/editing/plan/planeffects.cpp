@@ -7,7 +7,7 @@
 #include "client/catalog/statuswatch.h"
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/formats/format.h"
 #include "common/files/patches/instanceconfig.h"

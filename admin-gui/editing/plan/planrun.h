@@ -4,6 +4,7 @@
 #pragma once
 
 #include "client/jobs/requestqueue.h"
+#include "common/api/instances/hostattributes.h"
 #include "editing/plan/plan.h"
 
 #include <QObject>

@@ -5,6 +5,7 @@
 
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/requestqueue.h"
+#include "common/api/warnings/filewarnings.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 

@@ -4,7 +4,7 @@
 #include "pages/applications/rolloutview.h"
 
 #include "client/jobs/applicationfile.h"
-#include "common/files/advice/warnings.h"
+#include "common/api/warnings/filewarnings.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/resource/resourceeditor.h"

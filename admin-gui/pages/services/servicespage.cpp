@@ -4,7 +4,7 @@
 #include "pages/services/servicespage.h"
 
 #include "client/catalog/catalog.h"
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "run/host/healthreporter.h"
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 
 #include <algorithm>
 #include <chrono>

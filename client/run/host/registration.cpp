@@ -3,6 +3,7 @@
 
 #include "run/host/registration.h"
 #include "base/output.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/values/jsonsyntax.h"
 #include "net/watchposition.h"
 

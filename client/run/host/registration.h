@@ -5,7 +5,7 @@
 
 #include "base/document.h"
 #include "base/offer.h"
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/instancestate.h"
 #include "net/nodes.h"
 #include "run/host/healthcheck.h"
 #include "run/host/healthreporter.h"

@@ -3,7 +3,7 @@
 
 #include "run/host/rolloutreporter.h"
 #include "base/output.h"
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "run/host/registration.h"
 
 #include <chrono>

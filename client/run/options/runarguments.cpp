@@ -4,7 +4,7 @@
 #include "run/options/runarguments.h"
 #include "base/output.h"
 #include "base/proxy.h"
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/api/instances/hostattributes.h"
 #include "common/text/names.h"
 #include "run/files/writetarget.h"
 #include "run/options/verifycommand.h"

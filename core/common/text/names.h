@@ -4,6 +4,8 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,6 +36,15 @@ template <typename Labels>
 /// Returns the rank of an access rule. Of all rules that cover a path, the one with the highest rank decides: the
 /// longest one, and at the same length the one without "*".
 [[nodiscard]] std::size_t ruleRank(std::string_view rule, bool isPrefix);
+
+/// names: those of all values of the enum, in their order.
+template <typename Enum>
+[[nodiscard]] constexpr std::optional<Enum> parseEnumName(std::span<const std::string_view> names,
+                                                          std::string_view name)
+{
+    const auto found = std::ranges::find(names, name);
+    return found == names.end() ? std::nullopt : std::optional(static_cast<Enum>(found - names.begin()));
+}
 
 inline constexpr std::size_t maxListedNames = 10;
 /// Returns a list such as "web1, web2 and 3 more".

@@ -3,6 +3,7 @@
 
 #include "rollout/leader/reportcleaner.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
 #include "resource/statusrecords.h"
 #include "rollout/records/rollout.h"

@@ -3,6 +3,7 @@
 
 #include "rest/handlers/instanceshandler.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "common/values/jsonsyntax.h"
 #include "instances/instances.h"
 #include "resource/statusrecords.h"

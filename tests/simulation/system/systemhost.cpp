@@ -3,6 +3,7 @@
 
 #include "systemhost.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "resource/canonicaljson.h"
 #include "store/floors.h"
 

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "common/api/instances/instancestate.h"
 #include "common/api/rollouts/rolloutstate.h"
 #include "common/values/value.h"
 

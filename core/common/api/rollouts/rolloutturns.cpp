@@ -3,7 +3,7 @@
 
 #include "common/api/rollouts/rolloutturns.h"
 
-#include "common/api/rollouts/rolloutstate.h"
+#include "common/text/names.h"
 
 #include <algorithm>
 #include <array>

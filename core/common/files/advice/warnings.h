@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "common/api/warnings/apiwarning.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/formats/outline.h"
 #include "common/values/value.h"
@@ -62,9 +61,5 @@ struct FileWarning {
 /// dotted key can spell, and further secrets.
 [[nodiscard]] std::vector<FileWarning> findWarnings(const ConfigFile &file, const ParsedSource &source,
                                                     std::span<const ConfigValue> schemas = {});
-
-[[nodiscard]] ApiWarnings toApiWarnings(std::span<const FileWarning> warnings);
-/// Returns those warnings of a node about one application that the program has not found or received already.
-[[nodiscard]] ApiWarnings withoutKnownWarnings(ApiWarnings received, const ApiWarnings &known);
 
 } // namespace nesoi

@@ -3,15 +3,12 @@
 
 #include "common/files/patches/instanceconfig.h"
 
-#include "common/api/rollouts/rolloutstate.h"
 #include "common/files/editing/editing.h"
 #include "common/files/editing/spelling.h"
 #include "common/files/patches/patches.h"
 #include "common/files/patches/writtenvalues.h"
 #include "common/text/names.h"
 #include "common/values/memberindex.h"
-
-#include <fnmatch.h>
 
 #include <utility>
 
@@ -73,26 +70,6 @@ std::optional<std::string> writePatches(InstanceConfig &config, const InstancePa
 }
 
 } // namespace
-
-bool isVersionOfApplication(const std::string &path, const std::string &version)
-{
-    return path.starts_with("/app/") && isName(path.substr(5)) && fnmatch("[0-9]*-*-* *:*:*", version.c_str(), 0) == 0;
-}
-
-std::map<std::string, std::string> usedApplications(const ConfigValue &host)
-{
-    std::map<std::string, std::string> versions;
-    for (const ConfigValue &used : host.at(host_attribute::used).children) {
-        if (isVersionOfApplication(used.key, used.text))
-            versions[used.key] = used.text;
-    }
-    return versions;
-}
-
-bool isHeldHost(const ConfigValue &host)
-{
-    return host.at(host_attribute::held).text == "true";
-}
 
 InstancePatches findPatches(const ConfigValue &document, const std::vector<std::string> &names)
 {

@@ -6,24 +6,14 @@
 #include "common/files/formats/configfile.h"
 #include "common/values/secretreferences.h"
 
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-// Which hosts are instances of an application, and what each of them gets. A change affects all instances that are
-// alive and in service, even if their patches hide it.
+// What each instance of an application gets after its patches.
 
 namespace nesoi
 {
-
-/// Returns whether a key and a version in a host's attribute are as `nesoi run` writes them. Others are the user's.
-[[nodiscard]] bool isVersionOfApplication(const std::string &path, const std::string &version);
-
-/// Returns the paths and the `updated_at` of the applications of which a host is an instance.
-[[nodiscard]] std::map<std::string, std::string> usedApplications(const ConfigValue &host);
-/// Returns whether a host in a list of live hosts has expired, and is there only because of a floor.
-[[nodiscard]] bool isHeldHost(const ConfigValue &host);
 
 using InstancePatches = std::vector<ConfigValue>;
 
