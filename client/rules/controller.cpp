@@ -135,7 +135,7 @@ Controller::Queue Controller::queueOf(const Ledger &ledger) const
     return ledger.turn().reason() == TurnReason::Waves ? Queue::Site : Queue::Service;
 }
 
-std::chrono::seconds Controller::observePlace(Ledger &ledger, const LatePlace &place, Time now)
+std::chrono::seconds Controller::observePlace(Ledger &ledger, const TurnPlace &place, Time now)
 {
     if (m_doubt && doubtedLedger() == &ledger)
         m_doubt->observe(place.advice, now);

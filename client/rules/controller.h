@@ -93,7 +93,7 @@ public:
 
     [[nodiscard]] Queue queueOf(const Ledger &ledger) const;
     /// A node has responded. place: empty if it has refused the request. Returns the time until the next one.
-    std::chrono::seconds observePlace(Ledger &ledger, const LatePlace &place, Time now);
+    std::chrono::seconds observePlace(Ledger &ledger, const TurnPlace &place, Time now);
 
     void written(Ledger &ledger, const SharedOffer &offer, Time now);
     void renderingChanged() { m_delivery = Delivery::Written; }

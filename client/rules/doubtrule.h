@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "common/api/rollouts/latecomerrule.h"
+#include "common/api/turns/turnplace.h"
 
 #include <chrono>
 #include <optional>

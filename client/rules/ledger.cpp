@@ -88,7 +88,7 @@ void Ledger::store(const SharedOffer &offer, TurnReason reason, bool hasOtherPat
     if (reason == TurnReason::Budget && m_isDisplaced) // It has no clients, and would never get a turn.
         reason = TurnReason::None;
     if (!own && !hasVerdict)
-        m_turn = LatecomerRule(wasLate && reason == TurnReason::None ? m_turn.reason() : reason);
+        m_turn = TurnRule(wasLate && reason == TurnReason::None ? m_turn.reason() : reason);
     // A write that is only repeated must not end the trial of its content.
     const bool isUntried = m_written && (differ(*offer, *wantedBefore) || (wasInTurn && reason == TurnReason::Budget));
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/offer.h"
-#include "common/api/rollouts/latecomerrule.h"
+#include "rules/turnrule.h"
 #include "rules/versionstate.h"
 
 #include <algorithm>
@@ -36,7 +36,7 @@ public:
         bool waitsForStart = false; ///< A running program gets no changes, because it has only variables.
         Duration probation{}; ///< With 0, a stored version is proven as soon as it is loaded.
         bool hasPeers = false; ///< The instance can take turns with the others of its service.
-        std::size_t lot = 0; ///< See LatecomerRule::losePatience().
+        std::size_t lot = 0; ///< See TurnRule::losePatience().
     };
 
     /// Late is the stored version until it has passed the trial in its turn.
@@ -80,7 +80,7 @@ public:
     /// base: the version of the application that the rollout changes. candidate: null unless this host is to try it.
     void setRollout(std::string base, SharedOffer candidate);
     /// A node has sent the host's place. Controller::observePlace() calls this.
-    void observePlace(const LatePlace &place, bool isHealthy, Time now);
+    void observePlace(const TurnPlace &place, bool isHealthy, Time now);
     /// No stored version is available, so the program needs what the last run has left. copy: may be null.
     void useLocalCopy(const SharedOffer &copy);
     /// The nodes were restored to an older version, on which their rollouts build. kept: good() or the local copy,
@@ -127,7 +127,7 @@ public:
     [[nodiscard]] const SharedOffer &lastConfirmed() const { return m_lastConfirmed; }
     /// Returns the version for which the instance needs observePlace(), or an empty string.
     [[nodiscard]] std::string awaitedVersion() const;
-    [[nodiscard]] const LatecomerRule &turn() const { return m_turn; }
+    [[nodiscard]] const TurnRule &turn() const { return m_turn; }
     [[nodiscard]] Memory memory() const;
     /// Returns the changes of states since the last call.
     [[nodiscard]] std::vector<Transition> takeTransitions() { return std::exchange(m_transitions, {}); }
@@ -210,7 +210,7 @@ private:
     std::optional<std::string> m_restoredVersion; ///< See keepAfterRecovery(); until a node sends another version
     std::string m_base;
     const Entry *m_offered = nullptr;
-    LatecomerRule m_turn;
+    TurnRule m_turn;
     bool m_isDisplaced = false;
     std::string m_foreignCandidate; ///< The last version that a rollout has offered while another instance had the host
 

@@ -3,6 +3,7 @@
 
 // What becomes of a version once it is written, and what the instance reports and remembers of that.
 
+#include "common/api/rollouts/rolloutstate.h"
 #include "rules/ledger.h"
 
 #include <cassert>
@@ -149,7 +150,7 @@ void Ledger::concludeComparison(const Entry &entry)
     positionOf(entry)->hasLostComparison = true;
     // The trials of a shelved version prove nothing. But the instance serves now, so the next one needs a turn.
     if (entry.state == Shelved && entry.kind == Kind::Late && m_turn.reason() == TurnReason::Budget) {
-        m_turn = LatecomerRule(TurnReason::Budget);
+        m_turn = TurnRule(TurnReason::Budget);
         return apply(entry, Reopened);
     }
     if (entry.state != Shelved || !m_options.hasPeers || m_options.probation == Duration() || &entry != storedEntry())

@@ -3,6 +3,7 @@
 
 // When the stored version gets its turn: for its first trial, or for a second one after a fallback.
 
+#include "common/api/rollouts/rolloutstate.h"
 #include "rules/ledger.h"
 
 #include <algorithm>
@@ -10,7 +11,7 @@
 namespace nesoi
 {
 
-void Ledger::observePlace(const LatePlace &place, bool isHealthy, Time now)
+void Ledger::observePlace(const TurnPlace &place, bool isHealthy, Time now)
 {
     if (m_isDisplaced || place.version.empty() || place.version != awaitedVersion())
         return;
@@ -72,11 +73,11 @@ void Ledger::settleTurn()
     const Duration bake = std::min(stored->healthyFor.value_or(Duration()) * 3 / 2, m_options.probation);
     const bool isQueued = m_turn.reason() == TurnReason::Retrial && m_turn.state() != LateState::Trying;
     if (stored->state == Refused && isSuspected(*stored) && !isQueued) {
-        m_turn = LatecomerRule(TurnReason::Retrial, bake);
+        m_turn = TurnRule(TurnReason::Retrial, bake);
     } else if (stored->kind == Kind::Late && stateAfter(stored->state, LosesTurn) != stored->state
                && candidateEntry() != stored) {
         apply(*stored, LosesTurn);
-        m_turn = LatecomerRule(m_turn.reason(), stored->retrials > 0 ? bake : Duration());
+        m_turn = TurnRule(m_turn.reason(), stored->retrials > 0 ? bake : Duration());
     }
 }
 

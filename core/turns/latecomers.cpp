@@ -21,9 +21,9 @@ namespace
 
 constexpr qint64 queueReadingPause = 1'000'000;
 /// After a longer break, a host may have waited and left for its restart unseen.
-constexpr qint64 maxQueueBreak = std::chrono::microseconds(LatecomerRule::gatheringTime).count();
+constexpr qint64 maxQueueBreak = std::chrono::microseconds(TurnPlace::gatheringTime).count();
 
-bool isWithinPatience(const LatePlace &place, qint64 elapsed)
+bool isWithinPatience(const TurnPlace &place, qint64 elapsed)
 {
     return std::chrono::microseconds(std::abs(elapsed)) < place.patience();
 }
@@ -48,7 +48,7 @@ Latecomers::Latecomers(const Store &store, IsHostAlive isAlive)
 {
 }
 
-std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, const ResourcePath &host, qint64 now)
+std::optional<TurnPlace> Latecomers::placeOf(const ResourcePath &application, const ResourcePath &host, qint64 now)
 {
     const RecordPointer record = m_store.find(application);
     if (!record)
@@ -64,7 +64,7 @@ std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, co
     if (std::exchange(queue.rollout, rollout) != rollout || std::abs(now - queue.readAt) >= queueReadingPause)
         readHosts(queue, record, now);
 
-    LatePlace place = queue.common;
+    TurnPlace place = queue.common;
     const auto member = queue.members.find(host.text());
     if (member == queue.members.end() || !member->second.group)
         return place;
@@ -76,14 +76,14 @@ std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, co
     return place;
 }
 
-std::optional<LatePlace> Latecomers::placeInService(const ResourcePath &application, const ResourcePath &host,
+std::optional<TurnPlace> Latecomers::placeInService(const ResourcePath &application, const ResourcePath &host,
                                                     qint64 now)
 {
     const RecordPointer record = m_store.find(application);
     if (!record)
         return std::nullopt;
-    LatePlace place = m_services.placeOf(*record, host, now);
-    const std::optional<LatePlace> inSite = hasLatecomerRules(*record) ? placeOf(application, host, now) : std::nullopt;
+    TurnPlace place = m_services.placeOf(*record, host, now);
+    const std::optional<TurnPlace> inSite = hasLatecomerRules(*record) ? placeOf(application, host, now) : std::nullopt;
     if (!inSite || (!inSite->batchesAhead && place.batchesAhead)) // A second trial
         return place;
     place.timeout = inSite->timeout;

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "common/api/rollouts/latecomerrule.h"
+#include "common/api/turns/turnplace.h"
 #include "turns/serviceturns.h"
 
 #include <map>
@@ -26,10 +26,10 @@ public:
     Latecomers(const Store &store, IsHostAlive isAlive);
 
     /// Returns nothing if the application does not exist. now: cluster time, in microseconds since 1970.
-    [[nodiscard]] std::optional<LatePlace> placeOf(const ResourcePath &application, const ResourcePath &host,
+    [[nodiscard]] std::optional<TurnPlace> placeOf(const ResourcePath &application, const ResourcePath &host,
                                                    qint64 now);
     /// Like placeOf(), but in the queue of the service. For a latecomer, the limits of its site apply, too.
-    [[nodiscard]] std::optional<LatePlace> placeInService(const ResourcePath &application, const ResourcePath &host,
+    [[nodiscard]] std::optional<TurnPlace> placeInService(const ResourcePath &application, const ResourcePath &host,
                                                           qint64 now);
 
 private:
@@ -53,7 +53,7 @@ private:
 
     struct Queue {
         RecordVersion version{};
-        LatePlace common{};
+        TurnPlace common{};
         WaveLabels labels{};
         InstanceShare limit{};
         qint64 readAt = 0;

@@ -141,11 +141,11 @@ ServiceTurns::ServiceTurns(const Store &store, IsHostAlive isAlive)
 {
 }
 
-LatePlace ServiceTurns::placeOf(const Record &application, const ResourcePath &host, qint64 now)
+TurnPlace ServiceTurns::placeOf(const Record &application, const ResourcePath &host, qint64 now)
 {
-    LatePlace place{.version = application.time.toUpdatedAt().toStdString(),
+    TurnPlace place{.version = application.time.toUpdatedAt().toStdString(),
                     .timeout = std::chrono::seconds(defaultRolloutTimeout),
-                    .bake = LatecomerRule::canaryBake,
+                    .bake = TurnPlace::canaryBake,
                     .advice = DoubtAdvice::Unheard};
     // A start cannot wait for the next reading. Each instance gets each version anyway, so this adds no higher cost.
     if (Queue &known = m_queues[host.collection()]; known.changes.contains(application.path())

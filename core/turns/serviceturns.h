@@ -32,7 +32,7 @@ public:
 
     ServiceTurns(const Store &store, IsHostAlive isAlive);
 
-    [[nodiscard]] LatePlace placeOf(const Record &application, const ResourcePath &host, qint64 now);
+    [[nodiscard]] TurnPlace placeOf(const Record &application, const ResourcePath &host, qint64 now);
     [[nodiscard]] Activity activityOf(const ResourcePath &service, qint64 now);
 
 private:

@@ -154,7 +154,7 @@ void RolloutService::committed(const Commit &commit)
     }
 }
 
-std::optional<LatePlace> RolloutService::latePlaceOf(const ResourcePath &application, const ResourcePath &host,
+std::optional<TurnPlace> RolloutService::latePlaceOf(const ResourcePath &application, const ResourcePath &host,
                                                      bool isInService) const
 {
     const std::lock_guard lock(m_latecomersMutex);

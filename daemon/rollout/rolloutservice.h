@@ -53,7 +53,7 @@ public:
     [[nodiscard]] Statistics statistics() const;
     [[nodiscard]] const RolloutParts &parts() const { return m_parts; }
     /// See Latecomers::placeOf() and placeInService().
-    [[nodiscard]] std::optional<LatePlace> latePlaceOf(const ResourcePath &application, const ResourcePath &host,
+    [[nodiscard]] std::optional<TurnPlace> latePlaceOf(const ResourcePath &application, const ResourcePath &host,
                                                        bool isInService) const;
     [[nodiscard]] std::vector<BlockedRevert> blockedReverts() const; ///< Only the leader knows them.
 

@@ -49,7 +49,7 @@ struct Peer : ControllerDriver {
         ledger.store(makeOffer(Offer::Source::Application, version, "v2"), TurnReason::Budget);
     }
 
-    std::optional<LatePlace> place = LatePlace{.version = "v2",
+    std::optional<TurnPlace> place = TurnPlace{.version = "v2",
                                                .timeout = 1min,
                                                .bake = 10s,
                                                .batchesAhead = 0,

@@ -223,7 +223,7 @@ void SimulatedInstance::askForPlace()
 {
     if (!m_node || now() < m_process.asksAt || ledger().awaitedVersion().empty())
         return;
-    if (const std::optional<LatePlace> place = m_sites->placeOf(*m_node, m_host))
+    if (const std::optional<TurnPlace> place = m_sites->placeOf(*m_node, m_host))
         ledger().observePlace(*place, controller().isHealthy(), ruleTime());
     m_process.asksAt = now() + ledger().turn().pause().count() * second;
 }

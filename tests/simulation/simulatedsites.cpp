@@ -64,7 +64,7 @@ bool SimulatedSites::isBehind(const SimulatedNode &node) const
     });
 }
 
-std::optional<LatePlace> SimulatedSites::placeOf(const SimulatedNode &node, const ResourcePath &host)
+std::optional<TurnPlace> SimulatedSites::placeOf(const SimulatedNode &node, const ResourcePath &host)
 {
     Places &places = m_places[node.number()];
     if (std::exchange(places.life, node.life()) != node.life())
@@ -72,7 +72,7 @@ std::optional<LatePlace> SimulatedSites::placeOf(const SimulatedNode &node, cons
     const auto sent = places.latecomers->placeOf(RolloutChecker::application(), host, node.clusterMicroseconds());
     if (!sent)
         return std::nullopt;
-    LatePlace place = LatePlace::parse(parseJsonOrNull(sent->print()));
+    TurnPlace place = TurnPlace::parse(parseJsonOrNull(sent->print()));
     if (has(Mutant::LateTogether))
         place.batchesAhead = 0;
     if (has(Mutant::IgnoreRefusal))

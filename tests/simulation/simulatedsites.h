@@ -31,7 +31,7 @@ public:
     [[nodiscard]] SimulatedNode *nodeOf(const ResourcePath &host, SimulatedNode *wanted);
     /// Returns whether a node is cut off with its site, or may still lack records after that.
     [[nodiscard]] bool isBehind(const SimulatedNode &node) const;
-    [[nodiscard]] std::optional<LatePlace> placeOf(const SimulatedNode &node, const ResourcePath &host);
+    [[nodiscard]] std::optional<TurnPlace> placeOf(const SimulatedNode &node, const ResourcePath &host);
 
     void addWaves(SimulatedConfig &config);
     void addWaves(const SimulatedConfig &config, RolloutOptions::Parameters &parameters) const;

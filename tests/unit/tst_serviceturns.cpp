@@ -48,7 +48,7 @@ struct Service : Node {
         put("/srv/web/" + host + "/health",
             "{'detail': 'x', 'using': {'/app/shop': '" + stored + "'}, 'nesoi_doubt': '" + state + "'}");
     }
-    LatePlace place(const QByteArray &host)
+    TurnPlace place(const QByteArray &host)
     {
         run(1);
         return turns.placeOf(*store.find(shop), pathOf("/srv/web/" + host), now());

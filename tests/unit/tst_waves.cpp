@@ -396,7 +396,7 @@ private Q_SLOTS:
         sites.beat("b2", late);
 
         Latecomers latecomers(sites.store, sites.isAlive());
-        const LatePlace place = latecomers.placeOf(shop, pathOf("/srv/web/b2"), sites.now()).value();
+        const TurnPlace place = latecomers.placeOf(shop, pathOf("/srv/web/b2"), sites.now()).value();
         QCOMPARE(place.refusedBy, hasRefused ? "/srv/web/b1" : "");
         QCOMPARE(place.batchesAhead, isLate ? 1U : 0U);
         QCOMPARE(RefusalTally::of(sites.store, sites.isAlive(), *stored).returned, hasRefused ? 1 : 0);
@@ -426,18 +426,6 @@ private Q_SLOTS:
         sites.begin({.allowUntested = "true", .waves = "a"});
         sites.live(10);
         QVERIFY(hasLatecomerRules(*sites.store.find(shop)));
-    }
-
-    void aTimerGetsALatecomerPastABatchThatNeverEnds()
-    {
-        using namespace std::chrono_literals;
-        const LatePlace place{.timeout = 10s, .bake = 5s, .batchesAhead = 2};
-        LatecomerRule rule;
-        rule.observe(place, true, {});
-        std::chrono::seconds time = 1h; // The link was down until then.
-        for (; rule.state() == LateState::Waiting && time < 2h; ++time)
-            rule.observe(place, true, LatecomerRule::Time(time));
-        QCOMPARE((time - 1h).count(), 61);
     }
 };
 

@@ -18,13 +18,13 @@ HttpRequest turnRequest(std::string target)
 {
     HttpRequest request;
     request.url = std::move(target);
-    request.timeout = LatecomerRule::gatheringTime;
+    request.timeout = TurnPlace::gatheringTime;
     return request;
 }
 
-LatePlace placeIn(const HttpResponse &response)
+TurnPlace placeIn(const HttpResponse &response)
 {
-    return response.status == 200 ? LatePlace::parse(parseResponse(response.body)) : LatePlace();
+    return response.status == 200 ? TurnPlace::parse(parseResponse(response.body)) : TurnPlace();
 }
 
 void logAdvice(DoubtAdvice advice)
@@ -91,7 +91,7 @@ void TurnWatch::receive(const HttpResponse &response)
         return m_pause.start(m_ledger.turn().pause());
     const bool wasHeld = m_ledger.lateState() == LateState::HeldBack;
     const DoubtAdvice advice = m_controller.advice();
-    const LatePlace place = placeIn(response);
+    const TurnPlace place = placeIn(response);
     m_pause.start(m_controller.observePlace(m_ledger, place, Clock::now()));
     if (m_ledger.lateState() == LateState::HeldBack && !wasHeld)
         log("The program keeps its configuration, because "

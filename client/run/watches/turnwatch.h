@@ -38,7 +38,7 @@ private:
     std::function<void()> m_changed;
     Controller::Queue m_queue = Controller::Queue::None;
     std::string m_awaitedVersion;
-    LatePlace m_startPlace;
+    TurnPlace m_startPlace;
     NodeRequest m_request;
     NodeRequest m_startRequest;
     Timer m_pause;

@@ -60,7 +60,7 @@ Response getLatePlace(const RolloutService &rollouts, const Read &read)
 bool isStillHeld(const NodeContext &node, const ResourcePath &application, const ResourcePath &host)
 {
     return node.status && node.status->board().isHeld(application)
-        && node.rollouts.latePlaceOf(application, host, true).value_or(LatePlace()).isHeld;
+        && node.rollouts.latePlaceOf(application, host, true).value_or(TurnPlace()).isHeld;
 }
 
 } // namespace

@@ -317,7 +317,7 @@ void Instance::poll(Watch &watch)
                && m_world.mutant != Mutant::IgnoresItsTurn) {
         if (candidate.name.empty() && !m_world.isHeldBack)
             m_world.log(" ", application.name, "is first in the queue");
-        LatePlace place{
+        TurnPlace place{
             watch.received.name, 20s, 5s, 0, !candidate.name.empty(), m_world.isHeldBack ? "/srv/shop/other" : ""};
         place.advice = m_world.advice;
         m_controller.observePlace(watch.ledger, place, m_world.now);

@@ -83,7 +83,7 @@ void SystemWatch::readApplication(RegistryNode &node)
     if (!takesTurnsInService(node.store(), *stored, SystemWorld::service()))
         return m_ledger.store(offer, hasLatecomerRules(*stored) ? TurnReason::Waves : TurnReason::None);
     if (!m_ledger.written()) {
-        const LatePlace place = *node.latecomers().placeInService(m_path, m_machine.host, m_world.clusterNow());
+        const TurnPlace place = *node.latecomers().placeInService(m_path, m_machine.host, m_world.clusterNow());
         if (const RecordPointer earlier = m_registry.findVersion(m_path, toByteArray(place.startVersion))) {
             m_postponed = offer;
             m_startPlace = place;
@@ -133,8 +133,8 @@ void SystemWatch::askForPlace(RegistryNode *node)
     if (node) {
         const auto ask
             = m_queue.first == Controller::Queue::Service ? &Latecomers::placeInService : &Latecomers::placeOf;
-        const LatePlace place
-            = (node->latecomers().*ask)(m_path, m_machine.host, m_world.clusterNow()).value_or(LatePlace());
+        const TurnPlace place
+            = (node->latecomers().*ask)(m_path, m_machine.host, m_world.clusterNow()).value_or(TurnPlace());
         m_world.log(m_machine,
                     [&] { return "has its place for " + m_path.text() + ": " + toByteArray(place.print()); });
         pause = m_controller.observePlace(m_ledger, place, m_world.steadyNow());

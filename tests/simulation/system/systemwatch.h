@@ -54,7 +54,7 @@ private:
 
     RecordPointer m_application;
     SharedOffer m_postponed; ///< The stored version, until the program has the one that the others run
-    LatePlace m_startPlace;
+    TurnPlace m_startPlace;
 
     CandidateRule m_rule;
     std::string m_meaning; ///< Of the last part

@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rules/turnrule.h"
+
+#include "common/api/rollouts/rolloutstate.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi
+{
+
+TurnRule::TurnRule(TurnReason reason, Time::duration ownBake)
+    : m_reason(reason)
+    , m_ownBake(ownBake)
+    , m_place{.timeout = std::chrono::seconds(defaultRolloutTimeout), .bake = TurnPlace::canaryBake}
+{
+}
+
+void TurnRule::observe(const TurnPlace &place, bool isHealthy, Time now)
+{
+    if (m_state == LateState::Trying || (m_reason != TurnReason::Waves && !place.advice))
+        return;
+    const TurnPlace last = std::exchange(m_place, place);
+    const std::optional<Time> queuedAt = std::exchange(m_queuedAt, std::nullopt);
+    m_state = place.isHeld || !place.refusedBy.empty() ? LateState::HeldBack : LateState::Waiting;
+    if (m_state == LateState::HeldBack || place.isPaused) {
+        m_placedAt = now;
+        return;
+    }
+    // It has left discovery, so a restart costs nothing. But under a budget, it may only be starting.
+    const bool isFree = m_reason == TurnReason::Waves || (m_reason == TurnReason::Budget && place.isServiceDown);
+    if (!isHealthy && !place.batchesAhead && isFree)
+        m_state = LateState::Trying;
+    if (!place.batchesAhead)
+        return;
+
+    m_placedAt = m_queuedAt = now;
+    // The time without a link does not count. Nor does that behind a canary, because no other host has left it a place.
+    if (!queuedAt || now > *queuedAt + maxPause + TurnPlace::gatheringTime || last.awaitsCanary != place.awaitsCanary)
+        m_queuedSince = m_placeSince = now;
+    if (last.batchesAhead != place.batchesAhead)
+        m_placeSince = now;
+    // As in a rollback, a timer gets past the batches that never end.
+    if (now >= m_queuedSince + TurnPlace::gatheringTime
+        && std::size_t((now - m_placeSince) / (place.patience() + m_ownBake)) >= *place.batchesAhead)
+        m_state = LateState::Trying;
+}
+
+bool TurnRule::shareTurn(bool hasJustBegun)
+{
+    const bool shares = m_state == LateState::Waiting && m_queuedAt && !m_place.awaitsCanary
+        && (hasJustBegun || m_reason == TurnReason::Waves);
+    if (shares)
+        m_state = LateState::Trying;
+    return shares;
+}
+
+bool TurnRule::skipQueue(bool cannotStart)
+{
+    const bool skips = (m_state == LateState::Waiting || cannotStart) && m_reason == TurnReason::Budget;
+    if (skips)
+        m_state = LateState::Trying;
+    return skips;
+}
+
+bool TurnRule::losePatience(std::size_t lot, Time now)
+{
+    m_placedAt = m_placedAt.value_or(now);
+    return std::size_t((now - *m_placedAt) / m_place.patience()) > m_place.batchesAhead.value_or(lot) && skipQueue();
+}
+
+bool TurnRule::processCheck(bool isHealthyWithVersion, Time now)
+{
+    m_healthySince = isHealthyWithVersion ? std::optional(m_healthySince.value_or(now)) : std::nullopt;
+    const auto bake = std::max<Time::duration>(m_place.bake, m_place.isUntried ? m_ownBake : Time::duration());
+    const bool passes = m_healthySince && now >= *m_healthySince + bake;
+    m_hasPassed |= passes;
+    return passes;
+}
+
+std::chrono::seconds TurnRule::pause() const
+{
+    return m_queuedAt && m_place.batchesAhead <= 1U ? std::chrono::seconds(1) : maxPause;
+}
+
+} // namespace nesoi

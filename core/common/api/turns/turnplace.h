@@ -1,0 +1,57 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "common/values/value.h"
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace nesoi
+{
+
+/// What the other instances of its service and site mean for one with a DoubtState.
+enum class DoubtAdvice : std::uint8_t {
+    Unheard, ///< The node does not know of its doubt yet.
+    Wait, ///< Another one compares.
+    Compare,
+    Alone, ///< There is no other one.
+    Follow, ///< Another one serves with the earlier version.
+    Keep, ///< Another one has failed with that, too.
+};
+inline constexpr std::array<std::string_view, 6> doubtAdviceNames{"unheard", "wait",   "compare",
+                                                                  "alone",   "follow", "keep"};
+
+/// The place of a host in a queue for the stored version, as any node sees it (docs/internals/turns.md).
+struct TurnPlace {
+    /// A host waits at least this long, so that the others know of it, and it knows of those that have just begun.
+    static constexpr std::chrono::seconds gatheringTime{5};
+    static constexpr std::chrono::seconds canaryBake{10};
+
+    std::string version{}; ///< Of the application
+    std::chrono::milliseconds timeout{}; ///< Of its rollout
+    std::chrono::milliseconds bake{}; ///< How long a host must be healthy before the next one follows
+    std::optional<std::size_t> batchesAhead{}; ///< Nothing unless the host is alive, and says that it is late.
+    bool isPaused = false; ///< Another rollout gives turns.
+    std::string refusedBy{}; ///< The path of a host of the same service and site; may be empty
+
+    // Only in the queue of a service:
+    bool isUntried = false; ///< The version needs a canary.
+    bool awaitsCanary = false; ///< That is another host.
+    bool isHeld = false;
+    bool isServiceDown = false;
+    std::string startVersion{}; ///< What an instance should start with, unless that is the stored version
+    std::optional<DoubtAdvice> advice{}; ///< Compat(0.4.0): Its nodes give none.
+
+    [[nodiscard]] static TurnPlace parse(const ConfigValue &object);
+    [[nodiscard]] std::string print() const;
+    /// Returns how long a batch can take to start, to fail at the end of its bake, and to start again.
+    [[nodiscard]] std::chrono::milliseconds patience() const { return 2 * timeout + bake + std::chrono::seconds(5); }
+};
+
+} // namespace nesoi
