@@ -3,10 +3,9 @@
 
 # nesoi, the client for application hosts and containers. It needs no Qt, and of core only result.h and common.
 
-# The decisions of `nesoi run`. The simulator links them together with core and the daemon, so their names must differ
-# from the names there. The rest of the client does not keep to that.
+# The decisions of `nesoi run`. The simulator links them without the rest of the client.
 file(GLOB rules CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} base/offer.cpp rules/*.cpp)
-list(REMOVE_ITEM rules rules/masterrule.cpp)
+list(REMOVE_ITEM rules rules/masterrule.cpp) # It needs base/document.
 add_library(nesoi-rules STATIC ${rules})
 nesoi_options(nesoi-rules)
 nesoi_optimize(nesoi-rules)

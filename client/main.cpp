@@ -15,7 +15,7 @@
 int main(int argc, char **argv)
 {
     nesoi::CoreDumps::forbid();
-    nesoi::CommandLine line;
+    nesoi::client::CommandLine line;
     if (const std::optional<int> exitCode = line.parse({argv + std::min(argc, 1), argv + argc}))
         return *exitCode;
     std::signal(SIGPIPE, SIG_IGN); // A node that closes a connection must not end this process.

@@ -29,7 +29,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -534,4 +534,4 @@ int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
     return exitCode == Success && plan.unchangedFiles > 0 ? confirmUnchangedCopies(nodes, comparedNode) : exitCode;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 struct ApplyOptions {
@@ -40,4 +40,4 @@ int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson);
 /// Checks all files of a folder, and then writes those that differ. Returns the exit code.
 int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson);
 
-} // namespace nesoi
+} // namespace nesoi::client

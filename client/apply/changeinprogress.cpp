@@ -13,7 +13,7 @@
 #include <map>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -96,4 +96,4 @@ int stopChanges(Nodes &nodes, const std::vector<ChangeInProgress> &changes, bool
     return exitCode;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A rollout or a proposal that is about to replace the stored version of an application.
@@ -39,4 +39,4 @@ findChangeInProgress(EventLoop &loop, Nodes &nodes, const std::string &applicati
 /// Returns the exit code.
 int stopChanges(Nodes &nodes, const std::vector<ChangeInProgress> &changes, bool printsJson);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -21,7 +21,7 @@
 #include <system_error>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -217,4 +217,4 @@ Folder readFolders(const std::vector<std::string> &paths, const std::string &pre
     return folder;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A configuration, a patch or a schema in a folder.
@@ -60,4 +60,4 @@ struct Folder {
 /// on the earlier one with its name. prefix: comes before each name. skippedFile: may be empty.
 Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile);
 
-} // namespace nesoi
+} // namespace nesoi::client

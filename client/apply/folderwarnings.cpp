@@ -17,7 +17,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -188,4 +188,4 @@ FolderWarnings findFolderWarnings(const FolderApplication &files, const ConfigVa
     return result;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 struct FolderWarnings {
@@ -23,4 +23,4 @@ struct FolderWarnings {
 /// that results from merging names a line of the merged file. schema: null if there is none.
 [[nodiscard]] FolderWarnings findFolderWarnings(const FolderApplication &files, const ConfigValue &schema);
 
-} // namespace nesoi
+} // namespace nesoi::client

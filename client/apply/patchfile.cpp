@@ -13,7 +13,7 @@
 
 #include <algorithm>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -158,4 +158,4 @@ void collectPatches(Folder &folder, FolderApplication &files)
     });
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -5,11 +5,11 @@
 
 #include "apply/folder.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Turns the files such as shop@eu.yaml into FolderApplication::patches, or adds their errors to the folder. A patch
 /// gets a spelling only if its values alone would be read differently than the same file in a later folder.
 void collectPatches(Folder &folder, FolderApplication &files);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <map>
 #include <set>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 PatchLabels PatchLabels::of(const std::string &path, const ConfigValue &document, const FolderApplication &files)
@@ -75,4 +75,4 @@ void noteDoubtfulLabels(Nodes &nodes, const PatchLabels &patches, const std::vec
             + listOf(unused) + (list.doubt.empty() ? "." : ", but the list of instances may be incomplete."));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 // Notes on patches that probably do not do what their author expects. They go to the standard error output, and change
 // no exit code, not even with --strict.
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The labels of the patches that an application has after `nesoi apply`.
@@ -31,4 +31,4 @@ void notePatchesWithoutFile(const PatchLabels &patches, bool isPruned, bool need
 /// Logs those of these labels that no instance has, or that differ only in case from that of an instance or a patch.
 void noteDoubtfulLabels(Nodes &nodes, const PatchLabels &patches, const std::vector<std::string> &labels);
 
-} // namespace nesoi
+} // namespace nesoi::client

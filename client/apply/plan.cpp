@@ -27,7 +27,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -637,4 +637,4 @@ HttpResponse sendToNewNode(EventLoop &loop, Nodes &nodes, const HttpRequest &req
     return sendToNodesInTurn(loop, nodes, request, isUnknownRoute);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A write that makes a resource agree with a folder.
@@ -72,4 +72,4 @@ Plan makePlan(Nodes &nodes, const Folder &folder, const PlanOptions &options);
 /// Compat(0.1.0): Like sendAndWait(), but goes on to the next node if one is too old to know the path.
 HttpResponse sendToNewNode(EventLoop &loop, Nodes &nodes, const HttpRequest &request);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -8,7 +8,7 @@
 
 #include <cstdlib>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -69,4 +69,4 @@ bool checkPoliciesForPlan(Nodes &nodes, const Plan &plan, const ApplyOptions &op
     return allowsAll;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

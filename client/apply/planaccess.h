@@ -8,10 +8,10 @@
 // These functions log each change of a plan that a node would refuse. They return true if there is none, or if the node
 // does not tell.
 
-namespace nesoi
+namespace nesoi::client
 {
 
 bool checkRightsForPlan(Nodes &nodes, const Plan &plan);
 bool checkPoliciesForPlan(Nodes &nodes, const Plan &plan, const ApplyOptions &options);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -104,4 +104,4 @@ bool isSchemaBridge(const ConfigValue &schema)
     return schema.at("$comment").text == bridgeComment;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -5,7 +5,7 @@
 
 #include "common/values/value.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns a JSON Schema that accepts what one of these two accepts. It guards an application while its schema and its
@@ -14,4 +14,4 @@ ConfigValue bridgeSchemas(const ConfigValue &before, const ConfigValue &after);
 
 bool isSchemaBridge(const ConfigValue &schema);
 
-} // namespace nesoi
+} // namespace nesoi::client

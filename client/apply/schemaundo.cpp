@@ -18,7 +18,7 @@
 #include <ctime>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -153,4 +153,4 @@ int SchemaUndo::write(const ConfigValue &schema)
     return logRefusal(response, "See: nesoi history " + m_path);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

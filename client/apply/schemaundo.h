@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Brings back the schema of an earlier version of an application, if the present schema refuses that version and the
@@ -55,4 +55,4 @@ private:
     std::optional<HttpResponse> m_refusal;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

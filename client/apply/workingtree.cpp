@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <system_error>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 std::filesystem::path workingTreeOf(const std::filesystem::path &folder)
@@ -42,4 +42,4 @@ Result<std::string, Error> readInWorkingTree(const std::filesystem::path &path,
     return readFile(path.string(), maxBytes);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 
 // Keeps reads inside a repository. Otherwise a pull request could make a CI job upload or print its own secrets.
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns the top of the git working tree that has this folder, or else the folder. The result is canonical.
@@ -24,4 +24,4 @@ bool isInWorkingTree(const std::filesystem::path &path, const std::filesystem::p
 Result<std::string, Error> readInWorkingTree(const std::filesystem::path &path,
                                              const std::filesystem::path &workingTree, std::size_t maxBytes);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 bool matchesPath(std::string_view path, std::initializer_list<std::string_view> patterns)
@@ -71,4 +71,4 @@ std::optional<std::string> versionName(std::string_view etag)
     return std::string(etag);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns whether a path of the REST API matches one of the patterns, in which an asterisk stands for one segment.
@@ -40,4 +40,4 @@ bool hasParameter(std::string_view path, const std::string &name);
 /// Returns an entity tag as a segment of a path: without its quotes. Returns nothing if it cannot name a version.
 std::optional<std::string> versionName(std::string_view etag);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText)
@@ -117,4 +117,4 @@ std::optional<Configuration> keptConfigurationFor(const Instance &instance, std:
     return configuration ? std::optional(*std::move(configuration)) : std::nullopt;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The instance of a program that asks for its configuration.
@@ -40,4 +40,4 @@ Result<Configuration, Error> withSecrets(Configuration configuration, const Secr
 /// lacks a secret.
 std::optional<Configuration> keptConfigurationFor(const Instance &instance, std::string_view kept, bool needsFile);
 
-} // namespace nesoi
+} // namespace nesoi::client

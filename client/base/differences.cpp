@@ -18,7 +18,7 @@
 #include <iterator>
 #include <optional>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -243,4 +243,4 @@ Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view
     return document;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -17,7 +17,7 @@
 
 // The differences between two versions of a resource, as lines for people. The lines have no control characters.
 
-namespace nesoi
+namespace nesoi::client
 {
 
 struct LivePatches {
@@ -54,4 +54,4 @@ std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, co
 /// A problem is "line 3, column 7: a colon is missing." It quotes nothing of the file, which may have secrets.
 Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -17,7 +17,7 @@
 #include <cstring>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -87,4 +87,4 @@ bool isNamelessFile(const std::string &file)
     return file == "-" || file == "/dev/stdin" || file.starts_with("/dev/fd/") || file.starts_with("/proc/self/fd/");
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

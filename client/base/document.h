@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 inline constexpr std::size_t maxBodyBytes = 256U << 20U; ///< Upper limit for what is in memory at once
@@ -37,4 +37,4 @@ Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize
 /// Returns whether the path of a file says nothing about its content: the standard input, or <(command) of a shell.
 bool isNamelessFile(const std::string &file);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -3,7 +3,7 @@
 
 #pragma once
 
-namespace nesoi
+namespace nesoi::client
 {
 
 enum ExitCode {
@@ -13,4 +13,4 @@ enum ExitCode {
     NoNode = 3, ///< No node has responded.
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <csignal>
 #include <cstdio>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -69,4 +69,4 @@ Result<std::string, Error> readHiddenLine(const std::string &prompt)
     return line;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

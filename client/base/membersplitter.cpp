@@ -6,7 +6,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 MemberSplitter::MemberSplitter(Function function)
@@ -68,4 +68,4 @@ bool MemberSplitter::parseMember()
     return object.type == ConfigValue::Type::Object;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

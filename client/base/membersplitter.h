@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Parses a JSON object that arrives in parts, and keeps only one of its members in memory.
@@ -39,4 +39,4 @@ private:
     std::string m_member; ///< The text of the current member, after an opening brace
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

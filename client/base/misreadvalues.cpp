@@ -8,7 +8,7 @@
 
 #include <map>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -55,4 +55,4 @@ std::vector<std::string> warnOfMisreadValues(ConfigFormat format, const ConfigVa
     return warnings;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns a warning for each value that Nesoi has changed, and that a common reader of env or INI would get wrong.
 [[nodiscard]] std::vector<std::string> warnOfMisreadValues(ConfigFormat format, const ConfigValue &before,
                                                            const ConfigValue &after);
 
-} // namespace nesoi
+} // namespace nesoi::client

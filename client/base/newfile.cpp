@@ -7,7 +7,7 @@
 #include "common/files/formats/configfile.h"
 #include "common/text/encoding.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -63,4 +63,4 @@ std::optional<Error> checkEmptyInput(const std::string &file, std::string_view b
                  "configuration, name an empty file, such as /dev/null."};
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,7 +14,7 @@
 // Keeps a slip, such as a file named web.env.new or a pipe that has failed, from destroying a configuration.
 // In all functions, `current` is the document of the application, or a JSON null if it does not exist.
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns whether a file has a name, but no extension that names a format.
@@ -38,4 +38,4 @@ struct NewFileFormat {
 [[nodiscard]] std::optional<Error> checkEmptyInput(const std::string &file, std::string_view bytes,
                                                    const ConfigValue &current);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 std::string variableValue(const ConfigValue &scalar)
@@ -33,4 +33,4 @@ bool areSameForPrograms(const ConfigValue &a, const ConfigValue &b)
            });
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// What one instance gets of an application.
@@ -74,4 +74,4 @@ inline SharedOffer unpatchableOffer(const std::string &version, Offer::Source so
 using Versions = std::map<std::string, std::string>; ///< By the paths of their applications
 using Refusals = std::map<std::string, RefusedVersion>; ///< By the paths of their applications
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -13,7 +13,7 @@
 #include <cstddef>
 #include <cstdio>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -183,4 +183,4 @@ OutputAsLog::~OutputAsLog()
     close(m_output);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

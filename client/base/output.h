@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns whether a character has Unicode's property Bidi_Control, or separates lines or paragraphs.
@@ -68,4 +68,4 @@ private:
     int m_output;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,7 +14,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -308,4 +308,4 @@ bool appendPatchDifferences(std::vector<std::string> &lines, const ConfigValue &
     return PatchDifferences(before, after, options, secrets).append(lines);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

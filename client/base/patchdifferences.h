@@ -5,7 +5,7 @@
 
 #include "base/differences.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Appends what the instances with each patch get, such as "for eu, us: pool.max: 20 → 30". Returns false if that would
@@ -13,4 +13,4 @@ namespace nesoi
 bool appendPatchDifferences(std::vector<std::string> &lines, const ConfigValue &before, const ConfigValue &after,
                             const DifferenceOptions &options, const Secrets &secrets);
 
-} // namespace nesoi
+} // namespace nesoi::client

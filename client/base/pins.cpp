@@ -8,7 +8,7 @@
 #include <map>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 SecretPins pinsOfReferences(const ConfigValue &document)
@@ -78,4 +78,4 @@ std::vector<std::string> describePinChanges(const ConfigValue &before, const Con
     return lines;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

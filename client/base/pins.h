@@ -12,7 +12,7 @@
 
 // The pins of secrets as a request names them: a reference that is ordinary text has the pin "none".
 
-namespace nesoi
+namespace nesoi::client
 {
 
 inline constexpr std::string_view textPin = "none";
@@ -36,4 +36,4 @@ bool isPinsMember(const ConfigValue &member);
 /// Returns a line such as "secret db: 3f0a… → 9a41…" for each pin that differs.
 std::vector<std::string> describePinChanges(const ConfigValue &before, const ConfigValue &after);
 
-} // namespace nesoi
+} // namespace nesoi::client

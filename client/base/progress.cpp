@@ -10,7 +10,7 @@
 #include <cstdio>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -59,4 +59,4 @@ std::string megabytes(std::uint64_t bytes)
     return std::to_string((bytes + 500'000) / 1'000'000) + " MB";
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

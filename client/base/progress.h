@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Shows on the standard error output how far long work is. Short work shows nothing.
@@ -36,4 +36,4 @@ private:
 /// Returns a size such as "17 MB".
 std::string megabytes(std::uint64_t bytes);
 
-} // namespace nesoi
+} // namespace nesoi::client

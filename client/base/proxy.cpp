@@ -12,7 +12,7 @@
 #include <memory>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -70,4 +70,4 @@ std::string describeProxy(const std::string &url)
     return {};
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns whether the host of a URL is this machine. A proxy cannot reach it, and must not get its token.
@@ -17,4 +17,4 @@ std::string withoutPassword(const std::string &url);
 /// Returns a phrase such as " through the proxy http://proxy:3128 (…)" if the environment names one for this URL.
 std::string describeProxy(const std::string &url);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -18,7 +18,7 @@
 #include <cstring>
 #include <sstream>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -198,4 +198,4 @@ Result<std::string, int> writeRegularFile(const std::filesystem::path &path, std
     return path.string() + " was not writable, so it is now a new file of this user. Check its group and permissions.";
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,7 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The extended attribute that names the format of a file. A replaced file loses it.
@@ -62,4 +62,4 @@ inline bool isLackOfSpace(int error)
     return error == ENOSPC || error == EDQUOT;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

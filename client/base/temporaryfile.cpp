@@ -11,7 +11,7 @@
 #include <cstdlib>
 #include <ctime>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -56,4 +56,4 @@ void removeAbandonedFiles(const std::filesystem::path &folder)
     }
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A new file that only this user can read. Its name is hidden, because programs read all files of folders such as
@@ -27,4 +27,4 @@ TemporaryFile createTemporaryFile(const std::filesystem::path &folder, const cha
 /// Removes the temporary files that killed processes have left in a folder. They may contain secrets.
 void removeAbandonedFiles(const std::filesystem::path &folder);
 
-} // namespace nesoi
+} // namespace nesoi::client

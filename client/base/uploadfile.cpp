@@ -18,7 +18,7 @@
 #include <cstring>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -124,4 +124,4 @@ std::optional<std::size_t> UploadFile::read(std::uint64_t offset, std::span<char
     return count > 0 ? std::optional(static_cast<std::size_t>(count)) : std::nullopt;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

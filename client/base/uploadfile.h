@@ -15,7 +15,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A file of any size that is the body of requests.
@@ -53,4 +53,4 @@ private:
     std::uint64_t m_restSize = 0;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <charconv>
 #include <ctime>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 std::optional<std::int64_t> parseUpdatedAt(const std::string &updatedAt)
@@ -45,4 +45,4 @@ std::optional<std::string> shownVersionOfTag(const std::string &etag)
     return shortVersionName(static_cast<std::int64_t>((ticks >> 16U) * 1000 + ((ticks & 0xffffU) * 1000 >> 16U)));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

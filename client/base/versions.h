@@ -9,7 +9,7 @@
 
 // How commands name a version.
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Parses an `updated_at`, and returns the microseconds since 1970.
@@ -24,4 +24,4 @@ std::string shownVersion(const std::string &updatedAt, const std::string &formFo
 /// Like shownVersion(), for the entity tag of a version. Returns nothing if it cannot name one.
 std::optional<std::string> shownVersionOfTag(const std::string &etag);
 
-} // namespace nesoi
+} // namespace nesoi::client

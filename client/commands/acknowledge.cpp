@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -71,4 +71,4 @@ Command makeAcknowledgeCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <variant>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -82,4 +82,4 @@ Command makeApplyCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -381,4 +381,4 @@ Result<AssignmentPatch, Error> patchOfAssignments(const ConfigValue &values, con
     return result;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <variant>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A part of a key such as `servers[2]."a b"`.
@@ -54,4 +54,4 @@ struct AssignmentPatch {
 Result<AssignmentPatch, Error> patchOfAssignments(const ConfigValue &values, const std::vector<Assignment> &assignments,
                                                   ConfigFormat format = ConfigFormat::Json);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -27,7 +27,7 @@
 #include <sstream>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -238,4 +238,4 @@ Command makeCompleteCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <memory>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -145,4 +145,4 @@ Command makeCompletionCommand(CommonOptions & /*common*/)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,7 +14,7 @@
 #include <memory>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -244,4 +244,4 @@ Command makeContextDeleteCommand(CommonOptions & /*common*/)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

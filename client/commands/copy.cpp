@@ -15,7 +15,7 @@
 #include <memory>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -210,4 +210,4 @@ Command makeCopyCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -15,7 +15,7 @@
 #include <memory>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -163,4 +163,4 @@ Command makeDeleteCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

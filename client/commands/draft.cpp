@@ -10,7 +10,7 @@
 #include <iomanip>
 #include <sstream>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -96,4 +96,4 @@ void Draft::remove() const
     fs::remove_all(file.parent_path(), ignored);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -8,7 +8,7 @@
 
 #include <filesystem>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The text that a user edits, in a folder that only this user can read. It stays on disk until remove() is called.
@@ -34,4 +34,4 @@ struct Draft {
     void remove() const;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -25,7 +25,7 @@
 #include <cstdlib>
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -378,4 +378,4 @@ Command makeEditCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -28,7 +28,7 @@
 
 #include <unistd.h>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -428,4 +428,4 @@ Command makeGetCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

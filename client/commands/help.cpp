@@ -6,7 +6,7 @@
 
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -39,4 +39,4 @@ Command makeHelpCommand(CommonOptions & /*common*/)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <chrono>
 #include <ctime>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -102,4 +102,4 @@ std::vector<std::string> HistoryFilter::wantedKeysOf(const ConfigValue &entry) c
     return keys;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

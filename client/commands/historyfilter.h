@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The options of `nesoi history` that select changes. An entry is an element of the node's list of versions.
@@ -33,4 +33,4 @@ struct HistoryFilter {
     [[nodiscard]] std::vector<std::string> wantedKeysOf(const ConfigValue &entry) const;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

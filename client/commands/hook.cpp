@@ -14,7 +14,7 @@
 #include <memory>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -332,4 +332,4 @@ Command makeHookDeleteCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -66,4 +66,4 @@ Command makeImportCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -7,10 +7,10 @@
 
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Does what `nesoi instances PATH` does, and returns the exit code.
 int showInstances(CommonOptions &common, const std::string &path);
 
-} // namespace nesoi
+} // namespace nesoi::client

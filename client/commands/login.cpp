@@ -10,7 +10,7 @@
 
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -146,4 +146,4 @@ Command makeLoginCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -15,7 +15,7 @@
 #include <memory>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -288,4 +288,4 @@ Command makePolicyDeleteCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -8,7 +8,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -114,4 +114,4 @@ Result<PolicyArguments, Error> planFloorPolicy(const ConfigValue &policies, cons
                  + ". First set the floor with `nesoi policy set NAME --covers '" + services + "' --floor 50%`."};
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The options of `nesoi policy set`. One that is missing keeps its field, and an empty value removes it.
@@ -44,4 +44,4 @@ Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArgument
 /// preset for applications. policies: all that are stored.
 Result<PolicyArguments, Error> planFloorPolicy(const ConfigValue &policies, const PolicyArguments &arguments);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -16,7 +16,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -204,4 +204,4 @@ Command makePutCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

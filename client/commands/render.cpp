@@ -13,7 +13,7 @@
 #include <optional>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -86,4 +86,4 @@ Command makeRenderCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 Command makeRestoreCommand(CommonOptions &common)
@@ -49,4 +49,4 @@ Command makeRestoreCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

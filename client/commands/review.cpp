@@ -7,7 +7,7 @@
 
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 Command makeApproveCommand(CommonOptions &common)
@@ -55,4 +55,4 @@ Command makeRejectCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

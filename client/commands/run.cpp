@@ -8,7 +8,7 @@
 
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -182,4 +182,4 @@ Command makeRunCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -150,4 +150,4 @@ Command makeSecretDestroyCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <memory>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -139,4 +139,4 @@ Command makeSecretListCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -18,7 +18,7 @@
 #include <cstdlib>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -204,4 +204,4 @@ void OldSecretHosts::warn() const
             + application);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

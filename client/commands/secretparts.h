@@ -14,7 +14,7 @@
 
 // What the commands for secrets share.
 
-namespace nesoi
+namespace nesoi::client
 {
 
 inline constexpr const char *secretValueAdvice
@@ -61,4 +61,4 @@ struct OldSecretHosts {
     std::vector<std::string> unconfirmed;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

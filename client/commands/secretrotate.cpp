@@ -18,7 +18,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -341,4 +341,4 @@ Command makeSecretRotateCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

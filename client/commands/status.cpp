@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -158,4 +158,4 @@ Command makeStatusCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -26,7 +26,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -517,4 +517,4 @@ Command makeTokenRevokeCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

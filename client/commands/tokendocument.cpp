@@ -22,7 +22,7 @@
 #include <optional>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -220,4 +220,4 @@ Result<ConfigValue, Error> makeTokenDocument(const TokenArguments &arguments, st
     return jsonObject(document);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

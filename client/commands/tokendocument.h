@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The arguments of `nesoi token create`, as the user has typed them. Those that are missing are empty.
@@ -42,4 +42,4 @@ Result<ConfigValue, Error> makeExpiry(const std::string &text, std::time_t now);
 /// rules, and the keys.
 Result<ConfigValue, Error> makeTokenDocument(const TokenArguments &arguments, std::time_t now);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <optional>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -101,4 +101,4 @@ int setTokenRules(CommonOptions &common, const TokenRuleChanges &changes)
     return update ? reportUpdate(common, *update) : logError(update.error().text);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

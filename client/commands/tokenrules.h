@@ -9,7 +9,7 @@
 #include <vector>
 
 // The rules of a token that depend on what the cluster has stored. The functions return the exit code.
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Adds a rule to the document of a token for each secret that these applications pin now, and logs their names.
@@ -26,4 +26,4 @@ struct TokenRuleChanges {
 /// Changes the rules or the expiry of a stored token, and keeps its secrets and its other fields.
 int setTokenRules(CommonOptions &common, const TokenRuleChanges &changes);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <set>
 #include <thread>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -263,4 +263,4 @@ Command makeVotersUnsetCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -21,7 +21,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -196,4 +196,4 @@ Command makeWatchCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

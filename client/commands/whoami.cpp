@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -66,4 +66,4 @@ Command makeWhoamiCommand(CommonOptions &common)
     return command;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <optional>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -187,4 +187,4 @@ void AffectedInstances::warnOfOldHosts(const std::string &path)
             + listOf(hosts, 5) + '.');
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Finds the live instances of applications, to tell the user how many of them a direct write affects.
@@ -49,4 +49,4 @@ private:
     bool m_hasLoggedDoubt = false;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <cstdlib>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -47,4 +47,4 @@ std::optional<std::time_t> requestClusterTime(Nodes &nodes)
     return nodeTime + clusterClockOffset(parseResponse(response.body));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

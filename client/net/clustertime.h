@@ -8,11 +8,11 @@
 #include <ctime>
 #include <optional>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns the time that the nodes go by, which is the median of their clocks. If no node responds, it logs this and
 /// returns nothing.
 std::optional<std::time_t> requestClusterTime(Nodes &nodes);
 
-} // namespace nesoi
+} // namespace nesoi::client

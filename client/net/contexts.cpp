@@ -21,7 +21,7 @@
 #include <thread>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -198,4 +198,4 @@ Error unknownContext(const std::string &name)
     return {"There is no context \"" + name + "\". `nesoi context list` shows all, and `nesoi context set` adds one."};
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

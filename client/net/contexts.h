@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The nodes of a cluster, and the credentials for them. It has at most one of tokenFile, tokenCommand, token and
@@ -49,4 +49,4 @@ std::optional<Error> changeSettings(const std::function<std::optional<Error>(Cli
 
 Error unknownContext(const std::string &name);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <charconv>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -70,4 +70,4 @@ int confirmUnchangedCopies(Nodes nodes, std::size_t node)
     return logError(problem, response.status == 0 ? NoNode : Failure);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

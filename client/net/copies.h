@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns whether a text is a value of --copies.
@@ -25,4 +25,4 @@ std::string withCopies(const std::string &path, const Nodes &nodes);
 /// write may have left it with too few copies. Returns the exit code, and says why if that is not Success.
 [[nodiscard]] int confirmUnchangedCopies(Nodes nodes, std::size_t node);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -13,7 +13,7 @@
 #include <filesystem>
 #include <set>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -145,4 +145,4 @@ std::string permissionOn(const ConfigValue &rules, std::string_view path)
     return permission;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

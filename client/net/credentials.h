@@ -5,7 +5,7 @@
 
 #include "base/document.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The file of --token-file or --ca. It can be in UTF-8 or UTF-16, and have comments and any line ends.
@@ -44,4 +44,4 @@ void warnOfPublicToken(const std::string &path);
 /// Returns "read", "store", "write" or "none" for a path. rules: the field `allow` of a token.
 std::string permissionOn(const ConfigValue &rules, std::string_view path);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -94,4 +94,4 @@ int runDry(Nodes &nodes, HttpRequest write, const DryRunOptions &options)
     return Success;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

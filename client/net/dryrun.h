@@ -10,7 +10,7 @@
 
 // Finds out what a write would do. The write itself is never sent, because a node ignores unknown parameters.
 
-namespace nesoi
+namespace nesoi::client
 {
 
 inline constexpr char endOfDryRun[] = "Nothing is written, because this is a dry run.";
@@ -33,4 +33,4 @@ struct DryRunOptions {
 /// Precondition: its path is that of a file, or hasOwnHistory().
 int runDry(Nodes &nodes, HttpRequest write, const DryRunOptions &options);
 
-} // namespace nesoi
+} // namespace nesoi::client

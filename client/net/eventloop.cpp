@@ -14,7 +14,7 @@
 #include <random>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -381,4 +381,4 @@ void HttpTransfer::finish(CURLcode result)
     done(std::move(response));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -21,7 +21,7 @@
 
 struct signalfd_siginfo;
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using Clock = std::chrono::steady_clock;
@@ -216,4 +216,4 @@ private:
     curl_off_t m_received = 0;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -93,4 +93,4 @@ void followContextFile(Nodes &nodes)
         log("The new content of " + followed.path + " is used.");
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 struct Nodes;
@@ -29,4 +29,4 @@ Result<ContextFile, Error> readContextFile(const std::string &path);
 /// Takes the nodes, the CA and the token from the file if it has changed. Keeps all of them if it is not valid.
 void followContextFile(Nodes &nodes);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -13,7 +13,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -157,4 +157,4 @@ ApplicationVersions::Document ApplicationVersions::read(const std::string &time)
     return Error{start && start->status != 200 ? problemOf(*start) : "The history does not have this version."};
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

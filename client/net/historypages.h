@@ -12,7 +12,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Calls a function with each entry of GET /history, the newest first, until it returns false. Logs what is missing or
@@ -53,4 +53,4 @@ private:
     std::map<std::string, Document> m_versions;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -97,4 +97,4 @@ MemberVersions HostDifferences::versions() const
     return members;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <map>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Builds the list of a service's hosts from the differences that nodes send (?since).
@@ -43,4 +43,4 @@ private:
     MemberVersions m_latest; ///< The node's latest version in the service, if there is one
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 InstanceList::InstanceList(Nodes &nodes, const std::string &path, int limit)
@@ -82,4 +82,4 @@ std::vector<std::string> describeLiveDifferences(Nodes &nodes, const std::string
     return describeDifferences(before, after, options);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The response to GET /instances.
@@ -36,4 +36,4 @@ Instance withRegisteredLabels(Nodes &nodes, Instance instance, const std::string
 std::vector<std::string> describeLiveDifferences(Nodes &nodes, const std::string &path, const ConfigValue &before,
                                                  const ConfigValue &after, DifferenceOptions options);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -18,7 +18,7 @@
 #include <thread>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -214,4 +214,4 @@ void LoginSession::renew()
     m_nextRenewal = Clock::now() + 1s + (m_problem ? 3 * (Clock::now() - start) : 0s);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Signs the user in with the device flow of OAuth (RFC 8628), and waits until the user has confirmed it in a browser.
@@ -40,4 +40,4 @@ private:
     Clock::time_point m_nextRenewal; ///< The earliest time for another attempt
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -5,7 +5,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 NodeChoice::NodeChoice(std::size_t count, std::size_t first)
@@ -62,4 +62,4 @@ NodeChoice::Outdated NodeChoice::takeOutdated()
     return *std::exchange(m_outdated, std::nullopt);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

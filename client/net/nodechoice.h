@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Decides which node gets one request next. It sends nothing itself. Nodes are indexes of Nodes::urls.
@@ -61,4 +61,4 @@ private:
     bool m_hasWaited = false; ///< A request waits only once for a stale node.
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <optional>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -657,4 +657,4 @@ HttpRequest comparisonRequest(std::string path)
     return request;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

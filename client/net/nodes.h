@@ -18,7 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// What a node has said about its data.
@@ -226,4 +226,4 @@ HttpRequest commandRequest(std::string method, std::string path, std::string bod
 /// Returns a commandRequest() that reads what a command compares with. See HttpRequest::needsCurrentData.
 HttpRequest comparisonRequest(std::string path);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -17,7 +17,7 @@
 #include <filesystem>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -298,4 +298,4 @@ void removeGoodFile(const std::string &file)
     SideFile(file, "good").remove();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 // What `nesoi run` and `nesoi watch` keep for their next start.
@@ -101,4 +101,4 @@ std::optional<Configuration> readGoodFile(const std::string &file);
 
 void removeGoodFile(const std::string &file);
 
-} // namespace nesoi
+} // namespace nesoi::client

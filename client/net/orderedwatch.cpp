@@ -9,7 +9,7 @@
 #include <chrono>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -276,4 +276,4 @@ HttpRequest OrderedWatch::requestFor(const std::string &path) const
     return request;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

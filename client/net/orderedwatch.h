@@ -13,7 +13,7 @@
 #include <string>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Follows a resource like ResourceWatch, but does not step back to an older state.
@@ -96,4 +96,4 @@ private:
     bool m_hasAllHosts = false;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <functional>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 void spreadOverNodes(std::vector<std::string> &urls, const std::string &instance)
@@ -51,4 +51,4 @@ void PreferredNode::check(std::size_t node)
     });
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

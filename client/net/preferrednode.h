@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Sorts the URLs of nodes into the order of one instance (rendezvous hashing). So a fleet is spread evenly, and so
@@ -34,4 +34,4 @@ private:
     Timer m_timer;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

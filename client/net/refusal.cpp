@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 int logRefusal(const HttpResponse &response, std::string_view advice)
@@ -51,4 +51,4 @@ std::string rolloutAdvice(const HttpResponse &response)
     return needsRollout(response) ? "To roll out this change, repeat the command with --rollout." : "";
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

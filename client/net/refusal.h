@@ -7,7 +7,7 @@
 
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Logs why a request has failed, and then each place that violates a schema on a line of its own. Returns the exit
@@ -26,4 +26,4 @@ bool needsRollout(const HttpResponse &response);
 /// Returns the advice for a command that has --rollout if needsRollout(), and otherwise an empty text.
 std::string rolloutAdvice(const HttpResponse &response);
 
-} // namespace nesoi
+} // namespace nesoi::client

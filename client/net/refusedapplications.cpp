@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 Result<std::set<std::string>, HttpResponse> findRefusedApplications(Nodes &nodes, const std::string &path)
@@ -34,4 +34,4 @@ bool overridesHold(Nodes &nodes, const std::string &path)
     });
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <set>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns the paths of the applications whose stored version live instances have refused, or the response that has
@@ -19,4 +19,4 @@ Result<std::set<std::string>, HttpResponse> findRefusedApplications(Nodes &nodes
 /// Returns whether --emergency must store an unchanged application again, because a restart budget holds it back.
 bool overridesHold(Nodes &nodes, const std::string &path);
 
-} // namespace nesoi
+} // namespace nesoi::client

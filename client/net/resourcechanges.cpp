@@ -16,7 +16,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -185,4 +185,4 @@ bool canBeRolledOut(const ConfigValue &current, const ConfigValue &earlier)
     return keys.empty();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

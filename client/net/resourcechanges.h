@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Compares versions of one resource of any kind. A version is null if the resource does not exist.
@@ -49,4 +49,4 @@ ConfigValue withoutAddedMembers(const std::string &path, ConfigValue document);
 /// Returns whether a rollout can bring back an earlier version of an application. Logs why not.
 bool canBeRolledOut(const ConfigValue &current, const ConfigValue &earlier);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -18,7 +18,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -202,4 +202,4 @@ void WatchPosition::advance(const MemberVersions &members)
     m_members = members;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

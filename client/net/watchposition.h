@@ -9,7 +9,7 @@
 #include <set>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The versions in a response, by the names of the members of a collection. A single resource has the name "-". A
@@ -66,4 +66,4 @@ private:
     MemberVersions m_members; ///< Of the last response; only the newest one after a restart
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <csignal>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 BackgroundCommand::BackgroundCommand(EventLoop &loop, Done done)
@@ -64,4 +64,4 @@ void BackgroundCommand::finish(std::optional<Fault> failure)
     m_done(std::move(failure));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

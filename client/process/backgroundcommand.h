@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Runs a command that works for `nesoi run` itself, with a time limit.
@@ -49,4 +49,4 @@ private:
     Timer m_failureTimer;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -6,7 +6,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -60,4 +60,4 @@ bool ChangeSignal::mayHaveCaused(int exitCode) const
     return exitCode == 128 + m_signal && Clock::now() < m_riskEnd;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

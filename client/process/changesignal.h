@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Tells the program of a change by a signal. Waits for its handler, because the signal would end a program that is
@@ -41,4 +41,4 @@ private:
     Clock::time_point m_riskEnd; ///< Until then, the last signal may end the program.
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <csignal>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -75,4 +75,4 @@ bool isSignalIgnored(int signal)
     return sigaction(signal, nullptr, &action) == 0 && action.sa_handler == SIG_IGN;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -5,7 +5,7 @@
 
 #include <sys/signalfd.h>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns whether this process has a controlling terminal.
@@ -24,4 +24,4 @@ void suspendThisProcess();
 /// Returns whether this process was started with the signal ignored, as by `nohup`.
 bool isSignalIgnored(int signal);
 
-} // namespace nesoi
+} // namespace nesoi::client

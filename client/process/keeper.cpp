@@ -20,7 +20,7 @@
 #include <optional>
 #include <tuple>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -194,4 +194,4 @@ Result<Keeper, StartFailure> startCommandKeeper(const ProgramStart &start, const
                       [&](pid_t supervisor, int pipe) { runCommandKeeper(start, temporaryFile, supervisor, pipe); });
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -5,7 +5,7 @@
 
 #include "process/program.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The process between `nesoi run` and its program.
@@ -33,4 +33,4 @@ Result<Keeper, StartFailure> startKeeper(const ProgramStart &start);
 /// the command's process group.
 Result<Keeper, StartFailure> startCommandKeeper(const ProgramStart &start, const std::string &temporaryFile);
 
-} // namespace nesoi
+} // namespace nesoi::client

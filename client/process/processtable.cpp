@@ -15,7 +15,7 @@
 #include <sstream>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -121,4 +121,4 @@ bool handlesSignal(pid_t process, int signal)
         || readProcFile(procFolder(process) / "wchan").find("sigtimedwait") != std::string::npos;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

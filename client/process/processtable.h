@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The parents of all processes at one moment. It is empty if /proc is missing or belongs to another PID namespace.
@@ -37,4 +37,4 @@ bool isShell(pid_t process);
 /// does not show the latter for certain.
 bool handlesSignal(pid_t process, int signal);
 
-} // namespace nesoi
+} // namespace nesoi::client

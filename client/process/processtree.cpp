@@ -13,7 +13,7 @@
 #include <csignal>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -225,4 +225,4 @@ void ProcessTree::killAll()
     }
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <set>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A program and all processes that it starts.
@@ -71,4 +71,4 @@ private:
     int m_killRounds = 0;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

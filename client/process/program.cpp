@@ -21,7 +21,7 @@
 #include <set>
 #include <system_error>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -165,4 +165,4 @@ void closeDescriptorsExcept(int kept)
     }
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

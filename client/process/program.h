@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The exit codes of shells for programs that cannot be started.
@@ -42,4 +42,4 @@ void reserveStandardDescriptors();
 
 void closeDescriptorsExcept(int kept);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 Readiness::Readiness()
@@ -39,4 +39,4 @@ void Readiness::announce()
     close(sender);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

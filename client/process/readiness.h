@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Tells systemd that this process is ready. It does without libsystemd, which the static client cannot link.
@@ -22,4 +22,4 @@ private:
     std::string m_socket;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -18,7 +18,7 @@
 #include <csignal>
 #include <ctime>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -111,4 +111,4 @@ std::string TokenCommand::currentToken(bool isRefused)
     return m_token;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <string>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The shell command of --token-command, and the token that it has printed. A run blocks the caller for up to 30 s.
@@ -38,4 +38,4 @@ private:
     Clock::time_point m_nextRun; ///< The earliest time for another run
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -13,7 +13,7 @@
 #include <optional>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -111,4 +111,4 @@ void pointOutEarlierChanges(Nodes &nodes, const std::string &path, const ConfigV
     pointOutEarlierChanges(loop, nodes, path, next);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

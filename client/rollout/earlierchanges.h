@@ -8,7 +8,7 @@
 
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Logs a note if a change undoes a recent emergency write, or repeats a change that was reverted or rolled back. Logs
@@ -16,4 +16,4 @@ namespace nesoi
 void pointOutEarlierChanges(EventLoop &loop, Nodes &nodes, const std::string &path, const ConfigValue &next);
 void pointOutEarlierChanges(Nodes &nodes, const std::string &path, const ConfigValue &next);
 
-} // namespace nesoi
+} // namespace nesoi::client

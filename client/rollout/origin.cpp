@@ -11,7 +11,7 @@
 #include <iterator>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -96,4 +96,4 @@ std::string optionOfParameter(std::string name)
     return "--" + name;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Who has started a rollout or made a proposal, why, and what it changes.
@@ -30,4 +30,4 @@ std::string describeRisk(const OptionRisk &risk);
 /// Converts "max_unavailable" to "--max-unavailable".
 std::string optionOfParameter(std::string name);
 
-} // namespace nesoi
+} // namespace nesoi::client

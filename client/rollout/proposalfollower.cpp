@@ -8,7 +8,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -155,4 +155,4 @@ int ProposalFollower::finish()
     return m_proposal.state == Waiting || m_proposal.state == Started || m_proposal.state == Stored ? Success : Failure;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

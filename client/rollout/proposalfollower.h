@@ -13,7 +13,7 @@
 #include <set>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Follows one proposal until it has ended, and then its rollout, whichever nodes respond. Functions that return an int
@@ -55,4 +55,4 @@ private:
     bool m_isReplaced = false; ///< A node has sent a later proposal.
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <cstdio>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -69,4 +69,4 @@ std::string RolloutReadings::explainHold(std::size_t step) const
     return {};
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

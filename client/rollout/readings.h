@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// What /app/NAME/rollout/readings says of the metrics of one rollout. Steps count from 1.
@@ -32,4 +32,4 @@ private:
     std::vector<RolloutReading> m_readings; ///< The oldest first
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -17,7 +17,7 @@
 #include <algorithm>
 #include <cstdio>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -152,4 +152,4 @@ std::optional<int> withdrawProposal(RolloutFollower &follower, const ProposalRec
     return response.status != 200 || confirmCopies(response, follower.nodes()) ? Success : Failure;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 struct ReviewOptions {
@@ -29,4 +29,4 @@ int rejectProposal(Nodes &nodes, const std::string &application, bool printsJson
 /// Rejects this proposal, and returns the exit code. Returns nothing if its rollout has started in the meantime.
 std::optional<int> withdrawProposal(RolloutFollower &follower, const ProposalRecord &proposal);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -21,7 +21,7 @@
 #include <optional>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -169,4 +169,4 @@ int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, con
     return follower.state().phase == RolloutState::Promoted ? Failure : Success;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

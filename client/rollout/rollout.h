@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// How a rollout runs. The texts are values of options; the node decides if they are empty.
@@ -52,4 +52,4 @@ enum class RolloutEnd { Promote, Abort, AbortNow };
 /// code, which is 0 if it has ended in this way.
 int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, const RolloutOptions &options);
 
-} // namespace nesoi
+} // namespace nesoi::client

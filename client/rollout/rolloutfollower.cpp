@@ -18,7 +18,7 @@
 #include <map>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -93,7 +93,7 @@ int RolloutFollower::reportMissingRollout(const HttpResponse &response) const
 
 int RolloutFollower::reportRefusal(const HttpResponse &response, std::string_view advice) const
 {
-    return exitCodeOr(nesoi::reportRefusal(response, m_printsJson, advice));
+    return exitCodeOr(client::reportRefusal(response, m_printsJson, advice));
 }
 
 const RolloutTurns &RolloutFollower::readTurns()
@@ -477,4 +477,4 @@ void RolloutFollower::logHowToGoOn() const
         + ". To roll it back, add --abort.");
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -21,7 +21,7 @@
 #include <string_view>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The length of a long poll. It is short, because only its end shows that a machine was switched off.
@@ -124,4 +124,4 @@ private:
     int m_signal = 0;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 std::string describeFailure(const RolloutHost &failure)
@@ -240,4 +240,4 @@ std::string RolloutReport::endLine(const Recovery &recovery) const
     return (m_state.phase == Aborted ? "Aborted." : "Rolled back.") + healthOf(recovery) + spared;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// How the hosts that a rollout has reached are after its end.
@@ -63,4 +63,4 @@ private:
     bool m_hasOneService = true;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

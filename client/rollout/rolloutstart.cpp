@@ -26,7 +26,7 @@
 #include <cstdio>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -496,4 +496,4 @@ int refuseNewApplication(const std::string &path, const std::string &advice)
     return logError(path + " does not exist, so there is no version to roll back to. " + advice);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A new configuration file for an application, or new patches, or both.
@@ -63,4 +63,4 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
 /// advice: a sentence that says how to create it.
 int refuseNewApplication(const std::string &path, const std::string &advice);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -7,7 +7,7 @@
 #include <cassert>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -508,4 +508,4 @@ bool Controller::isTryingCandidate() const
     });
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -13,7 +13,7 @@
 #include <optional>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Makes the decisions of `nesoi run`: what the files should hold, what happens next, and which version is to blame
@@ -182,4 +182,4 @@ private:
     Duration m_acquittalTime{}; ///< Of the last weak acquittal in this outage
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

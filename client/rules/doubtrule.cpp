@@ -3,7 +3,7 @@
 
 #include "rules/doubtrule.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 void DoubtRule::observe(std::optional<DoubtAdvice> advice, Time now)
@@ -22,4 +22,4 @@ void DoubtRule::observe(std::optional<DoubtAdvice> advice, Time now)
         m_fallsBackAt = m_advice == Follow ? m_advisedSince + m_ttl : m_patienceEnd;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -8,7 +8,7 @@
 #include <chrono>
 #include <optional>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Decides when an instance falls back from a version that has been healthy, and whose health check now fails. A
@@ -41,4 +41,4 @@ private:
     Time m_advisedSince;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <iterator>
 #include <memory>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -366,4 +366,4 @@ bool Ledger::has(VersionState state) const
     return std::ranges::count(m_entries, state, &Entry::state) > 0;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

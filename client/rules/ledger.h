@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The versions of one application on one instance, each with its VersionState. It has no I/O and no clock.
@@ -229,4 +229,4 @@ private:
     Time m_replacedAt;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <cassert>
 #include <ranges>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -438,4 +438,4 @@ Ledger::Memory Ledger::memory() const
     return memory;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

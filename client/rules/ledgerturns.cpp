@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 void Ledger::observePlace(const TurnPlace &place, bool isHealthy, Time now)
@@ -147,4 +147,4 @@ std::optional<TurnState> Ledger::turnState() const
     return TurnState::Waiting;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

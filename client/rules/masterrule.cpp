@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 // The lease outlasts one missing heartbeat of three.
@@ -130,4 +130,4 @@ void MasterRule::resign(std::string reason)
     m_self.since.clear();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

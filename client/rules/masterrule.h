@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Decides whether this instance is the master of its service. It has no I/O and no clock.
@@ -76,4 +76,4 @@ private:
     Time m_waitEnd;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -80,4 +80,4 @@ ReloadRule::Retry ReloadRule::retry()
     return isDue ? Retry::Reexamine : Retry::Run;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

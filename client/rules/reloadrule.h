@@ -6,7 +6,7 @@
 #include <chrono>
 #include <optional>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Decides whether a failed reload command says anything about the files, and when to repeat it. It has no I/O and no
@@ -71,4 +71,4 @@ private:
     std::optional<Time> m_retryAt;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -5,7 +5,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 void ReportRule::enter(InstanceState state, std::string reason, Time now)
@@ -74,4 +74,4 @@ bool ReportRule::hasEnded() const
     return m_phase && hasExited(m_phase->state);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

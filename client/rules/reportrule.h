@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Decides what an instance says about itself while no heartbeat can, and from when on. It has no I/O and no clock.
@@ -64,4 +64,4 @@ private:
     Time m_recoveredAt;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

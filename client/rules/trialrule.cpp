@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cstddef>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -91,4 +91,4 @@ TrialRule::Time TrialRule::deadline() const
     return std::max(m_startedAt, earliest) + std::max(m_ttl, m_startTime ? 3 * *m_startTime : unmeasured);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

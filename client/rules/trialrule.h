@@ -9,7 +9,7 @@
 #include <chrono>
 #include <optional>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Decides from the results of the health check when a candidate has failed, and how often to check meanwhile. A
@@ -54,4 +54,4 @@ private:
     Time m_recoveryEnd; ///< Until then, the program may be on its way back from a candidate.
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 TurnRule::TurnRule(TurnReason reason, Time::duration ownBake)
@@ -85,4 +85,4 @@ std::chrono::seconds TurnRule::pause() const
     return m_queuedAt && m_place.batchesAhead <= 1U ? std::chrono::seconds(1) : maxPause;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

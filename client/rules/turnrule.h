@@ -10,7 +10,7 @@
 #include <cstddef>
 #include <optional>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 enum class TurnReason : std::uint8_t {
@@ -65,4 +65,4 @@ private:
     bool m_hasPassed = false;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 VersionState stateAfter(VersionState state, VersionEvent event)
@@ -61,4 +61,4 @@ bool hasFailedTrial(VersionState state)
     return state == Suspect || state == Refused || state == Acquitted || state == Shelved || state == Barred;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// What an instance knows about one version of an application. docs/internals/run.md has a diagram.
@@ -56,4 +56,4 @@ enum class VersionEvent : std::uint8_t {
 /// Returns whether the version has failed in a way that no verification undoes, even if it was acquitted.
 [[nodiscard]] bool hasFailedTrial(VersionState state);
 
-} // namespace nesoi
+} // namespace nesoi::client

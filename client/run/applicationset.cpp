@@ -12,7 +12,7 @@
 #include <optional>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -256,4 +256,4 @@ Versions ApplicationSet::collect(std::string (ApplicationWatch::*textOf)() const
     return texts;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

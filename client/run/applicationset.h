@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// All applications and templates of a program, and their files.
@@ -73,4 +73,4 @@ private:
     Admission m_admission;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -98,4 +98,4 @@ void Reloader::processFailure(const BackgroundCommand::Fault &fault)
         + " The files stay, and nesoi tries again " + (m_isStopping ? "at its next start." : usually));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Runs the command of --reload or --restart, and tells the controller its result.
@@ -46,4 +46,4 @@ private:
     bool m_isStopping = false;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

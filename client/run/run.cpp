@@ -9,7 +9,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 int run(Nodes nodes, RunOptions options)
@@ -25,4 +25,4 @@ int run(Nodes nodes, RunOptions options)
     return Sidecar(std::move(nodes), std::move(options)).exec();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

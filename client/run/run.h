@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 struct RunOptions {
@@ -90,4 +90,4 @@ inline Clock::duration toDuration(double seconds)
 /// Does the work of `nesoi run`, and returns its exit code.
 int run(Nodes nodes, RunOptions options);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -191,4 +191,4 @@ void Runner::deleteHost(std::function<void()> done)
     });
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

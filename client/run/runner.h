@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Carries out the plans of the Controller, and keeps the host up to date. The subclasses add the life
@@ -80,4 +80,4 @@ private:
     Timer m_nextStep;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

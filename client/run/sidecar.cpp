@@ -12,7 +12,7 @@
 #include <csignal>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -180,4 +180,4 @@ void Sidecar::restoreFiles()
     advance();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -6,7 +6,7 @@
 #include "process/readiness.h"
 #include "run/runner.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// `nesoi run` without a program. The service and its host outlive this process.
@@ -57,4 +57,4 @@ private:
     bool m_isLeaving = false; ///< SIGQUIT has come: the service is about to stop.
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,7 +14,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -288,4 +288,4 @@ void Supervisor::removeHost(std::function<void()> done)
         deleteHost(std::move(done));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

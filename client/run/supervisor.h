@@ -11,7 +11,7 @@
 #include <functional>
 #include <optional>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// `nesoi run` with a program: starts, signals and stops it.
@@ -53,4 +53,4 @@ private:
     int m_programExitCode = 0;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

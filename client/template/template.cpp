@@ -15,7 +15,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -271,4 +271,4 @@ Result<Template, Error> loadTemplate(const std::string &path, const std::vector<
     return result;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

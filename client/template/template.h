@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A list of services that a template names, such as "srv/web-*".
@@ -53,4 +53,4 @@ struct Template {
 /// labels: those of the instance. A bare `prefer` stands for the first one.
 Result<Template, Error> loadTemplate(const std::string &path, const std::vector<std::string> &labels);
 
-} // namespace nesoi
+} // namespace nesoi::client

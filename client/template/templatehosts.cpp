@@ -18,7 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -288,4 +288,4 @@ SelectedHosts selectHosts(const ConfigValue &hosts, const HostSelection &selecti
     return selected;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

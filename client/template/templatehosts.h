@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A list of hosts that a template names, such as "srv/shop:http?ip".
@@ -54,4 +54,4 @@ struct SelectedHosts {
 /// hosts: from HostReader.
 SelectedHosts selectHosts(const ConfigValue &hosts, const HostSelection &selection);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -228,4 +228,4 @@ Result<std::string, Error> renderTemplate(const Template &source, const Template
                  + " is not UTF-8, and a value has a character that Latin-1 lacks. Save the template as UTF-8."};
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <map>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The lists of hosts and the configurations of a template, by names such as "srv/shop:http" and "app/shop".
@@ -21,4 +21,4 @@ using TemplateValues = std::map<std::string, ConfigValue>;
 /// Returns the file in the encoding of the template. Values are printed as they are, and a missing one is a problem.
 Result<std::string, Error> renderTemplate(const Template &source, const TemplateValues &values);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -339,4 +339,4 @@ ConfigValue TemplateSources::select(const std::string &name, const std::string &
     return std::move(selected.hosts);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

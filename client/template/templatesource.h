@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// After the path of a service, it names a host that a token may read only if it may read all of them.
@@ -106,4 +106,4 @@ private:
     std::map<std::string, std::string> m_warnings; ///< The last one for each list of hosts
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -15,7 +15,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -112,4 +112,4 @@ Result<std::vector<ConsulKey>, Error> readConsulExport(const UploadFile &file)
     return keys;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// An entry of the file that `consul kv export` prints.
@@ -26,4 +26,4 @@ struct ConsulKey {
 /// Returns the keys of such a file, sorted by name. A key that is repeated with the same value counts once.
 [[nodiscard]] Result<std::vector<ConsulKey>, Error> readConsulExport(const UploadFile &file);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -22,7 +22,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -277,4 +277,4 @@ int importConsulExport(Nodes &nodes, const UploadFile &file, const ImportOptions
         nodes, converted, {.target = "/import", .isDryRun = options.isDryRun, .printsJson = printsJson, .changed = {}});
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

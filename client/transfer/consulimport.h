@@ -6,7 +6,7 @@
 #include "base/uploadfile.h"
 #include "net/nodes.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 struct ImportOptions {
@@ -18,4 +18,4 @@ struct ImportOptions {
 /// Imports the file of `consul kv export`, and says where its keys go. Returns the exit code.
 int importConsulExport(Nodes &nodes, const UploadFile &file, const ImportOptions &options, bool printsJson);
 
-} // namespace nesoi
+} // namespace nesoi::client

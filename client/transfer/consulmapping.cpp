@@ -14,7 +14,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -319,4 +319,4 @@ ConsulMapping mapConsulKeys(std::vector<ConsulKey> keys)
     return std::move(mapper).finish(folders);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,7 +14,7 @@
 
 // Turns Consul's keys into applications whose keys below /v1/kv have the same bytes (docs/guides/consul.md).
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The keys that go to one application.
@@ -50,4 +50,4 @@ struct ConsulMapping {
 /// keys: sorted by name, each name once.
 [[nodiscard]] ConsulMapping mapConsulKeys(std::vector<ConsulKey> keys);
 
-} // namespace nesoi
+} // namespace nesoi::client

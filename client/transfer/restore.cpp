@@ -34,7 +34,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -330,4 +330,4 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options)
     return sendAndReport(nodes, file, upload, report, options.showsSecrets);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 struct RestoreOptions : ChangeOptions {
@@ -23,4 +23,4 @@ struct RestoreOptions : ChangeOptions {
 /// `nesoi restore`. Returns the exit code.
 int restoreBackup(Nodes nodes, const RestoreOptions &options);
 
-} // namespace nesoi
+} // namespace nesoi::client

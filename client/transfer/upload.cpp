@@ -26,7 +26,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -342,4 +342,4 @@ std::string lineOf(const Change &change)
     return printable(change.kind) + ' ' + printable(change.path) + '\n';
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

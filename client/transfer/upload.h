@@ -10,7 +10,7 @@
 #include <functional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// What an import or a restore does to one resource.
@@ -40,4 +40,4 @@ int sendAndPrintChanges(Nodes &nodes, const UploadFile &file, Upload upload);
 /// Returns a line such as "created /app/shop\n".
 std::string lineOf(const Change &change);
 
-} // namespace nesoi
+} // namespace nesoi::client

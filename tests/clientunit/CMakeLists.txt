@@ -9,7 +9,6 @@ set_target_properties(nesoi-run-model PROPERTIES AUTOMOC OFF)
 target_include_directories(nesoi-run-model PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-run-model PUBLIC nesoi-rules)
 
-# These programs must not link nesoi-core, because the client and core have types with the same names.
 nesoi_tests(client nesoi-client nesoi-run-model)
 foreach(program IN LISTS test_programs)
     nesoi_optimize(${program}) # The linker prefers the program's copies of inline functions.

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Sends a Controller the events of one instance, step by step. Versions belong to the first application.
@@ -144,4 +144,4 @@ struct ControllerDriver {
     Controller::Time now{std::chrono::hours(1)};
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

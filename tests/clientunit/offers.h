@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns a version whose file and values are this text.
@@ -19,4 +19,4 @@ inline SharedOffer makeOffer(Offer::Source source, std::string version, const st
         Offer{{.bytes = text, .values = ConfigValue::string(text), .version = std::move(version)}, source});
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,6 +14,7 @@ namespace tst_candidaterule
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using namespace std::chrono_literals;
 
 namespace

@@ -12,6 +12,7 @@ namespace tst_clientjson
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 
 class ClientJsonTest : public QObject
 {

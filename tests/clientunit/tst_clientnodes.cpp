@@ -18,6 +18,7 @@ namespace tst_clientnodes
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 
 namespace
 {

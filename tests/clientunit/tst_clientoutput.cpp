@@ -12,6 +12,7 @@ namespace tst_clientoutput
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 
 namespace
 {

@@ -15,6 +15,7 @@ namespace tst_commandtable
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using Words = std::vector<std::string>;
 
 /// Returns the words that a shell passes to nesoi for this line.

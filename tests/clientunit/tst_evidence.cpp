@@ -9,6 +9,7 @@ namespace tst_evidence
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using namespace std::chrono_literals;
 
 namespace

@@ -13,6 +13,7 @@ namespace tst_ledger
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using namespace std::chrono_literals;
 
 namespace

@@ -15,7 +15,7 @@ class ManySequencesTest : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void randomEventsBreakNoPromise() { QCOMPARE(nesoi::model::runSequences(100'000).c_str(), ""); }
+    void randomEventsBreakNoPromise() { QCOMPARE(nesoi::client::model::runSequences(100'000).c_str(), ""); }
 };
 
 QTEST_APPLESS_MAIN(ManySequencesTest)

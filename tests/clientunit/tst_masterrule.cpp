@@ -13,6 +13,7 @@ namespace tst_masterrule
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using namespace std::chrono_literals;
 using Host = MasterRule::Host;
 using State = MasterRule::State;

@@ -11,6 +11,7 @@ namespace tst_reloadrule
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using namespace std::chrono_literals;
 using Retry = ReloadRule::Retry;
 

@@ -12,6 +12,7 @@ namespace tst_reportrule
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using namespace std::chrono_literals;
 
 namespace

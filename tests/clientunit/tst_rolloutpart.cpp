@@ -17,6 +17,7 @@ namespace tst_rolloutpart
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using namespace std::chrono_literals;
 
 namespace

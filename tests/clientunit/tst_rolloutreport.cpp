@@ -15,6 +15,7 @@ namespace tst_rolloutreport
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 
 namespace
 {

@@ -10,7 +10,7 @@
 namespace tst_sequences
 {
 
-using namespace nesoi::model;
+using namespace nesoi::client::model;
 
 class SequencesTest : public QObject
 {

@@ -16,6 +16,7 @@ namespace tst_trialrule
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using namespace std::chrono_literals;
 
 namespace

@@ -11,6 +11,7 @@ namespace tst_turnrule
 {
 
 using namespace nesoi;
+using namespace nesoi::client;
 using namespace std::chrono_literals;
 
 class TurnRuleTest : public QObject

@@ -55,7 +55,6 @@ add_library(nesoi-simulation STATIC
 nesoi_target(nesoi-simulation)
 nesoi_optimize(nesoi-simulation)
 target_include_directories(nesoi-simulation PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-# Core comes first, because the client also has a rollout/rollout.h.
 target_link_libraries(nesoi-simulation PUBLIC nesoi-core nesoi-daemon nesoi-rules)
 
 file(GLOB system_sources CONFIGURE_DEPENDS system/*.cpp)

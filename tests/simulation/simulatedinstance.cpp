@@ -56,7 +56,7 @@ SimulatedInstance::SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts,
     , m_host(std::move(host))
     , m_isOld(isOld)
     , m_reporter(cluster, m_host, isOld)
-    , m_process(newProcess({}, {Ledger::Memory()}))
+    , m_process(newProcess({}, {client::Ledger::Memory()}))
     , m_nextStop(m_random.between(10 * second, sites ? 15 * minute : 2 * minute))
 {
     m_checker.add(m_host);
@@ -64,7 +64,7 @@ SimulatedInstance::SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts,
 }
 
 SimulatedInstance::Process SimulatedInstance::newProcess(const std::string &lastFailure,
-                                                         const std::vector<Ledger::Memory> &memories) const
+                                                         const std::vector<client::Ledger::Memory> &memories) const
 {
     return {.rule = CandidateRule(m_host.text().toStdString(), lastFailure),
             .runner
@@ -142,10 +142,11 @@ void SimulatedInstance::read()
 
 void SimulatedInstance::receiveApplication()
 {
-    const SharedOffer offer = SimulatedRunner::offerOf(*m_application);
+    const client::SharedOffer offer = SimulatedRunner::offerOf(*m_application);
     m_process.application = m_application;
     m_stored = programOf(*offer);
-    ledger().store(offer, !m_isOld && hasLatecomerRules(*m_application) ? TurnReason::Waves : TurnReason::None);
+    ledger().store(
+        offer, !m_isOld && hasLatecomerRules(*m_application) ? client::TurnReason::Waves : client::TurnReason::None);
     if (ledger().awaitedVersion().empty())
         return;
     trace("is late for", m_stored.config);
@@ -189,7 +190,7 @@ void SimulatedInstance::readRollout(const RecordPointer &record, const ConfigVal
         return;
     const Rollout &rollout = m_rollouts.rolloutIn(*record);
     m_process.offered = SimulatedRunner::offerOf(rollout.version(), rollout.candidate.text);
-    m_process.offered.source = Offer::Source::Rollout;
+    m_process.offered.source = client::Offer::Source::Rollout;
     m_process.offered.timeout = double(InstanceChecker::timeout) / second;
     if (m_process.running.isCandidate && (rollout.isRolledBack() || rollout.version() > m_process.running.version))
         m_process.rollbackSeenAt = m_process.rollbackSeenAt.value_or(now());
@@ -205,13 +206,13 @@ void SimulatedInstance::offerCandidate()
         || (has(Mutant::ReturnAtNextRollout) && m_process.offered.version() != running))
         rule.skipQueue();
 
-    SharedOffer &candidate = m_process.candidate;
+    client::SharedOffer &candidate = m_process.candidate;
     if (rule.candidate().empty()) {
         candidate.reset();
     } else if (!candidate || candidate->version() != rule.candidate()) {
         if (const std::optional<CandidateRule::Duration> timeout = rule.timeout())
             m_process.offered.dueAt = ruleTime() + *timeout;
-        candidate = std::make_shared<const Offer>(m_process.offered);
+        candidate = std::make_shared<const client::Offer>(m_process.offered);
     }
     const bool isDeaf = candidate && flawOf(programOf(*candidate)) == Flaw::Deaf;
     if (isDeaf)
@@ -232,7 +233,7 @@ void SimulatedInstance::askForPlace()
 
 void SimulatedInstance::verify()
 {
-    while (const SharedOffer offer = ledger().toVerify()) {
+    while (const client::SharedOffer offer = ledger().toVerify()) {
         const Program program = programOf(*offer);
         if (flawOf(program) != Flaw::Verify) {
             ledger().verified(std::nullopt);
@@ -358,8 +359,8 @@ void SimulatedInstance::check()
 {
     if (isFailing() && m_process.flaw == Flaw::Hang)
         return;
-    const Controller::Duration pause
-        = std::min<Controller::Duration>(controller().checked(isHealthy(), ruleTime()), SimulatedRunner::ttl / 3);
+    const client::Controller::Duration pause = std::min<client::Controller::Duration>(
+        controller().checked(isHealthy(), ruleTime()), SimulatedRunner::ttl / 3);
     if (isHealthy())
         sendHeartbeat();
     if (m_reporter.isServing() && m_node)
@@ -385,7 +386,7 @@ void SimulatedInstance::stop()
         m_checker.mayForgetRefusals(m_host);
     const bool forgets = m_isOld || has(Mutant::ForgetRefusal);
     m_process = newProcess(m_process.rule.lastFailure(),
-                           forgets ? std::vector<Ledger::Memory>(1) : m_process.runner->memories());
+                           forgets ? std::vector<client::Ledger::Memory>(1) : m_process.runner->memories());
     m_nextStart = now() + m_random.between(0, m_isOld || m_random.chance(0.4) ? second : 20 * second);
     m_nextStop = m_nextStart + m_random.between(10 * second, m_sites ? 15 * minute : 2 * minute);
 }
@@ -472,7 +473,7 @@ Flaw SimulatedInstance::flawOf(const Program &program)
     return program.version == m_stored.version ? Flaw::Exit : known.flaw;
 }
 
-SimulatedInstance::Program SimulatedInstance::programOf(const Offer &offer)
+SimulatedInstance::Program SimulatedInstance::programOf(const client::Offer &offer)
 {
     return {toByteArray(offer.version()), std::stoi(offer.configuration.bytes), offer.isCandidate()};
 }

@@ -67,8 +67,8 @@ private:
         std::string meaning{}; ///< Of the last part that a node has sent; empty after a whole record.
         std::optional<CandidateRule::Time> refreshTime{}; ///< The last one at which it has read its part.
         RecordPointer turns{}; ///< The last one that a node has sent.
-        Offer offered{}; ///< In the last rollout that the rule has accepted.
-        SharedOffer candidate{}; ///< Of the rule; may be null.
+        client::Offer offered{}; ///< In the last rollout that the rule has accepted.
+        client::SharedOffer candidate{}; ///< Of the rule; may be null.
         Program running{};
         RecordVersion base{}; ///< The application at the time when the program got its version.
         VirtualTime asksAt = 0; ///< For its place as a latecomer.
@@ -81,7 +81,8 @@ private:
         VirtualTime failsAt = 0; ///< Only valid with a flaw.
     };
 
-    [[nodiscard]] Process newProcess(const std::string &lastFailure, const std::vector<Ledger::Memory> &memories) const;
+    [[nodiscard]] Process newProcess(const std::string &lastFailure,
+                                     const std::vector<client::Ledger::Memory> &memories) const;
     void tick();
     void read();
     [[nodiscard]] RolloutTurns givenTurns(const RecordPointer &record) const;
@@ -106,9 +107,9 @@ private:
     void noteClock();
     [[nodiscard]] bool isHealthy() const;
     [[nodiscard]] bool isFailing() const;
-    [[nodiscard]] static Program programOf(const Offer &offer);
-    [[nodiscard]] Controller &controller() { return m_process.runner->controller(); }
-    [[nodiscard]] Ledger &ledger() { return m_process.runner->ledger(); }
+    [[nodiscard]] static Program programOf(const client::Offer &offer);
+    [[nodiscard]] client::Controller &controller() { return m_process.runner->controller(); }
+    [[nodiscard]] client::Ledger &ledger() { return m_process.runner->ledger(); }
     [[nodiscard]] bool has(Mutant mutant) const { return m_cluster.world().mutant == mutant; }
     [[nodiscard]] SimulatedConfig::Flaw flawOf(const Program &program);
     [[nodiscard]] VirtualTime now() const { return m_cluster.timeline().now(); }

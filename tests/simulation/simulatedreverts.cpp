@@ -55,7 +55,7 @@ SimulatedReverts::SimulatedReverts(Cluster &cluster)
         Instance &instance = m_instances.at(index);
         instance.reporter = std::make_unique<StateReporter>(cluster, hostOfInstance(index), false);
         instance.watches.resize(index + 2 < m_instances.size() ? 2 : 1);
-        startRunner(instance, std::vector<Ledger::Memory>(instance.watches.size()));
+        startRunner(instance, std::vector<client::Ledger::Memory>(instance.watches.size()));
         tick(index);
     }
     cluster.timeline().after(5 * second, [this] { act(); });
@@ -161,7 +161,7 @@ void SimulatedReverts::tick(size_t index)
         sendHeartbeat(index);
 }
 
-void SimulatedReverts::startRunner(Instance &instance, const std::vector<Ledger::Memory> &memories)
+void SimulatedReverts::startRunner(Instance &instance, const std::vector<client::Ledger::Memory> &memories)
 {
     instance.runner
         = std::make_unique<SimulatedRunner>(m_cluster, SimulatedRunner::Options{.fallback = fallbackTime}, memories);
@@ -177,7 +177,7 @@ void SimulatedReverts::receive(Instance &instance, size_t application)
     Watch &watch = instance.watches.at(application);
     if (!stored || (watch.seen && !supersedes(*stored, *watch.seen)))
         return;
-    const SharedOffer offer = SimulatedRunner::offerOf(*stored);
+    const client::SharedOffer offer = SimulatedRunner::offerOf(*stored);
     watch.seen = watch.versions[offer->version()] = stored;
     watch.lie.reset();
     instance.runner->ledger(application).store(offer);
@@ -192,7 +192,7 @@ std::optional<InstanceState> SimulatedReverts::runProgram(size_t index)
     const bool wasRunning = instance.runner->controller().isRunning();
     if (instance.exitsAt && now >= *instance.exitsAt && !instance.reporter->hasFate())
         instance.runner->controller().exited({HostCause::Exit, "The program has exited."}, instance.runner->now());
-    const bool hasCrashed = instance.runner->controller().program() == Controller::Program::Stopping;
+    const bool hasCrashed = instance.runner->controller().program() == client::Controller::Program::Stopping;
     if (hasCrashed) // A supervisor starts it again.
         startRunner(instance, instance.runner->memories());
     SimulatedRunner &runner = *instance.runner;
@@ -217,7 +217,7 @@ void SimulatedReverts::sendHeartbeat(size_t index)
     RevertChecker::Claims claims;
     for (size_t application = 0; application < instance.watches.size(); ++application) {
         const Watch &watch = instance.watches[application];
-        const Ledger &ledger = instance.runner->ledger(application);
+        const client::Ledger &ledger = instance.runner->ledger(application);
         RevertChecker::Claim truth{.used = watch.versions.at(ledger.usedVersion())};
         if (const std::optional<RefusedVersion> refusal = ledger.refusal())
             truth.refused = watch.versions.at(refusal->version);

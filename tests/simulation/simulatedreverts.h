@@ -61,7 +61,7 @@ private:
     void revert(SimulatedNode &node, LeaderWrites &&reverts);
 
     void tick(size_t index);
-    void startRunner(Instance &instance, const std::vector<Ledger::Memory> &memories);
+    void startRunner(Instance &instance, const std::vector<client::Ledger::Memory> &memories);
     static void receive(Instance &instance, size_t application);
     [[nodiscard]] std::optional<InstanceState> runProgram(size_t index);
     void sendHeartbeat(size_t index);

@@ -9,50 +9,53 @@
 namespace nesoi::simulation
 {
 
-SimulatedRunner::SimulatedRunner(Cluster &cluster, Options options, const std::vector<Ledger::Memory> &memories)
+SimulatedRunner::SimulatedRunner(Cluster &cluster, Options options, const std::vector<client::Ledger::Memory> &memories)
     : m_cluster(cluster)
     , m_options(options)
-    , m_controller(
-          {.notice = Controller::Notice::Direct, .hasHealthCheck = true, .ttl = ttl, .fallback = options.fallback})
+    , m_controller({.notice = client::Controller::Notice::Direct,
+                    .hasHealthCheck = true,
+                    .ttl = ttl,
+                    .fallback = options.fallback})
 {
-    for (const Ledger::Memory &memory : memories)
+    for (const client::Ledger::Memory &memory : memories)
         m_ledgers.push_back(&m_controller.addLedger({.verifies = options.verifies}, memory));
 }
 
-Offer SimulatedRunner::offerOf(const QByteArray &version, QByteArrayView document)
+client::Offer SimulatedRunner::offerOf(const QByteArray &version, QByteArrayView document)
 {
     return {.configuration
             = {.bytes = std::string(asStd(topLevelMember(document, "config"))), .version = version.toStdString()}};
 }
 
-SharedOffer SimulatedRunner::offerOf(const Record &application)
+client::SharedOffer SimulatedRunner::offerOf(const Record &application)
 {
-    return std::make_shared<const Offer>(offerOf(application.time.toUpdatedAt(), application.body()));
+    return std::make_shared<const client::Offer>(offerOf(application.time.toUpdatedAt(), application.body()));
 }
 
 bool SimulatedRunner::followPlan()
 {
     constexpr int maxActions = 20;
-    for (Ledger *ledger : m_ledgers)
+    for (client::Ledger *ledger : m_ledgers)
         std::ignore = ledger->takeTransitions();
     bool hasStarted = false;
     for (int actions = 0; actions < maxActions; ++actions) {
-        if (m_controller.program() == Controller::Program::Restarting)
+        if (m_controller.program() == client::Controller::Program::Restarting)
             m_controller.readyToRestart();
         m_controller.advanceTo(now());
-        const Controller::Plan plan = m_controller.plan(Controller::Files::Current, {}, now());
-        if (plan.action == Controller::Action::Wait && now() < m_controller.dueTime().value_or(Controller::Time::max()))
+        const client::Controller::Plan plan = m_controller.plan(client::Controller::Files::Current, {}, now());
+        if (plan.action == client::Controller::Action::Wait
+            && now() < m_controller.dueTime().value_or(client::Controller::Time::max()))
             return hasStarted;
         act(plan);
-        hasStarted = hasStarted || plan.action == Controller::Action::Start;
+        hasStarted = hasStarted || plan.action == client::Controller::Action::Start;
     }
     m_cluster.writeChecker().violated("the controller of an instance never waits");
     return hasStarted;
 }
 
-void SimulatedRunner::act(const Controller::Plan &plan)
+void SimulatedRunner::act(const client::Controller::Plan &plan)
 {
-    using enum Controller::Action;
+    using enum client::Controller::Action;
     switch (plan.action) {
     case Prepare:
     case Write:
@@ -75,20 +78,20 @@ void SimulatedRunner::act(const Controller::Plan &plan)
     }
 }
 
-std::vector<Ledger::Memory> SimulatedRunner::memories() const
+std::vector<client::Ledger::Memory> SimulatedRunner::memories() const
 {
-    std::vector<Ledger::Memory> memories;
-    for (const Ledger *ledger : m_ledgers) {
-        Ledger::Memory &memory = memories.emplace_back(ledger->memory());
+    std::vector<client::Ledger::Memory> memories;
+    for (const client::Ledger *ledger : m_ledgers) {
+        client::Ledger::Memory &memory = memories.emplace_back(ledger->memory());
         if (m_options.fallback == std::chrono::seconds() && !memory.refusal)
             memory.versions.clear();
     }
     return memories;
 }
 
-Controller::Time SimulatedRunner::now() const
+client::Controller::Time SimulatedRunner::now() const
 {
-    return Controller::Time(std::chrono::microseconds(m_cluster.timeline().now()));
+    return client::Controller::Time(std::chrono::microseconds(m_cluster.timeline().now()));
 }
 
 } // namespace nesoi::simulation

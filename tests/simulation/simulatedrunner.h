@@ -25,28 +25,28 @@ public:
     };
 
     /// memories: one for each application.
-    SimulatedRunner(Cluster &cluster, Options options, const std::vector<Ledger::Memory> &memories);
+    SimulatedRunner(Cluster &cluster, Options options, const std::vector<client::Ledger::Memory> &memories);
     Q_DISABLE_COPY_MOVE(SimulatedRunner)
 
     /// Returns a version whose file has the `config` of a document.
-    [[nodiscard]] static Offer offerOf(const QByteArray &version, QByteArrayView document);
-    [[nodiscard]] static SharedOffer offerOf(const Record &application);
+    [[nodiscard]] static client::Offer offerOf(const QByteArray &version, QByteArrayView document);
+    [[nodiscard]] static client::SharedOffer offerOf(const Record &application);
 
     /// Acts until the Controller waits. Returns true if it has started the program, with what the ledgers have written.
     [[nodiscard]] bool followPlan();
     /// Returns what the next process finds on the disk.
-    [[nodiscard]] std::vector<Ledger::Memory> memories() const;
-    [[nodiscard]] Controller &controller() { return m_controller; }
-    [[nodiscard]] Ledger &ledger(size_t application = 0) { return *m_ledgers.at(application); }
-    [[nodiscard]] Controller::Time now() const;
+    [[nodiscard]] std::vector<client::Ledger::Memory> memories() const;
+    [[nodiscard]] client::Controller &controller() { return m_controller; }
+    [[nodiscard]] client::Ledger &ledger(size_t application = 0) { return *m_ledgers.at(application); }
+    [[nodiscard]] client::Controller::Time now() const;
 
 private:
-    void act(const Controller::Plan &plan);
+    void act(const client::Controller::Plan &plan);
 
     Cluster &m_cluster;
     const Options m_options;
-    Controller m_controller;
-    std::vector<Ledger *> m_ledgers;
+    client::Controller m_controller;
+    std::vector<client::Ledger *> m_ledgers;
 };
 
 } // namespace nesoi::simulation

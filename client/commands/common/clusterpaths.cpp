@@ -13,7 +13,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -153,4 +153,4 @@ std::string adviceForPath(Nodes &nodes, const std::string &path, const HttpRespo
     return isMissing && matchesPath(resource, {"/app/*", "/srv/*/*"}) ? suggestSimilarPath(nodes, resource) : "";
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

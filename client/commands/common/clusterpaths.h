@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 inline constexpr std::chrono::milliseconds completionTimeout{1500}; ///< For all nodes together
@@ -27,4 +27,4 @@ std::string suggestSimilarPath(Nodes &nodes, const std::string &path);
 /// Returns a sentence if a refusal suggests that the user has meant another path or command, or else an empty text.
 std::string adviceForPath(Nodes &nodes, const std::string &path, const HttpResponse &refusal);
 
-} // namespace nesoi
+} // namespace nesoi::client

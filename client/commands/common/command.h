@@ -14,7 +14,7 @@
 #include <variant>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// What a shell offers for a value.
@@ -120,4 +120,4 @@ struct Command {
 /// Returns all commands in the order of the help. They refer to `common`.
 std::vector<Command> makeCommands(CommonOptions &common);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -24,7 +24,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -342,4 +342,4 @@ std::string CommandLine::describeUnknownCommand(const std::string &name) const
     return cause + (similar.empty() ? "" : "Did you mean " + similar + "? ") + "`nesoi help` lists all commands.";
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Checks the value of an option, and converts a duration. Returns what is wrong as a phrase, or an empty text.
@@ -45,4 +45,4 @@ private:
     const Command *m_chosen = nullptr;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

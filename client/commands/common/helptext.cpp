@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <functional>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -135,4 +135,4 @@ std::string formatHelp(const CommandLine &line, const std::vector<Option> &gener
         + body + '\n' + footerOfProgram() + '\n';
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Returns help in the style of GNU programs, from which help2man makes a manual page. CLI11's own formatter has
@@ -18,4 +18,4 @@ namespace nesoi
 std::string formatHelp(const CommandLine &line, const std::vector<Option> &general, const std::string &name,
                        bool isExpanded);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -8,7 +8,7 @@
 #include <array>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -90,4 +90,4 @@ std::string hintForOption(const std::vector<std::string> &unexpected, const std:
     return similar.empty() || guess.size() == 2 ? "" : "Did you mean " + similar.front() + '?';
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -18,7 +18,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -267,4 +267,4 @@ std::optional<Error> makeLastingPath(const std::string &option, std::string &pat
     return std::nullopt;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

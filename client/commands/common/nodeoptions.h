@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Checks the URLs of nodes, and removes the slashes at their ends. HOST:PORT stays as it is.
@@ -39,4 +39,4 @@ bool canBeReadAgain(const std::string &path);
 /// cannot be read. Keeps an empty path.
 std::optional<Error> makeLastingPath(const std::string &option, std::string &path);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -16,7 +16,7 @@
 #include <filesystem>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -456,4 +456,4 @@ std::optional<Error> checkInput(const CommonOptions &common, const std::string &
     return std::nullopt;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

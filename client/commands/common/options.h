@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 // The options and checks that several commands share.
@@ -74,4 +74,4 @@ std::optional<Error> checkCopies(const CommonOptions &common, const std::string 
 /// Refuses the standard input as a file if --token-file or --ca has read it. argument: its name in the help.
 std::optional<Error> checkInput(const CommonOptions &common, const std::string &file, const std::string &argument);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <map>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -183,4 +183,4 @@ std::string OptionsFile::withPlace(const std::string &message) const
     return lines.size() == 1 ? placeOf(lines.front()) + message : "With the options of " + m_path + ": " + message;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The file of --config, whose lines `option = value` become words of the command line.
@@ -54,4 +54,4 @@ private:
     std::vector<Entry> m_entries; ///< Without those that the command line replaces
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -20,7 +20,7 @@
 #include <utility>
 #include <variant>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -239,4 +239,4 @@ std::vector<std::string> environmentNames()
     return file.read() ? std::vector<std::string>() : file.names();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 
 // nesoi.toml, which describes the environments of a repository. A pull request can change it, so it is not trusted.
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Gives the options that the command line has left out their values from the environment that it names. Reads nothing
@@ -22,4 +22,4 @@ namespace nesoi
 /// Returns the valid names in nesoi.toml, if there is such a file. Logs nothing.
 std::vector<std::string> environmentNames();
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -121,4 +121,4 @@ int Requester::printResponse(const std::string &path, std::size_t maxHeld, bool 
     return Success;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

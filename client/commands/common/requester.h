@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 inline constexpr std::size_t heldBytes = 1U << 20U; ///< Of a large response, this much is collected before it is used.
@@ -58,4 +58,4 @@ private:
     bool m_isRepeated = false;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

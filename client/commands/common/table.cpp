@@ -10,7 +10,7 @@
         return make(common);                                                                                           \
     }()
 
-namespace nesoi
+namespace nesoi::client
 {
 
 std::vector<Command> makeCommands(CommonOptions &common)
@@ -103,4 +103,4 @@ std::vector<Command> makeCommands(CommonOptions &common)
     return all;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 Result<ResourceUpdate, Error> updateResource(Nodes &nodes, const std::string &path, const DocumentChange &change)
@@ -52,4 +52,4 @@ int reportUpdate(CommonOptions &common, const ResourceUpdate &update)
     return confirmCopies(response, common.nodes) ? Success : Failure;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

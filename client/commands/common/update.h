@@ -8,7 +8,7 @@
 #include <functional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Makes the new document of a policy or a token from the stored one, which is null if there is none.
@@ -26,4 +26,4 @@ Result<ResourceUpdate, Error> updateResource(Nodes &nodes, const std::string &pa
 /// Prints what an update has changed, or why it was refused. Returns the exit code.
 int reportUpdate(CommonOptions &common, const ResourceUpdate &update);
 
-} // namespace nesoi
+} // namespace nesoi::client

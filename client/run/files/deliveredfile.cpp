@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 DeliveredFile::DeliveredFile(EventLoop &loop, std::string path, const RunOptions &options)
@@ -265,4 +265,4 @@ void warnOfPublicSecret(const std::string &path)
     log("Warning: " + path + " gets a secret, and its mode lets all users read it. Use chmod o-r.");
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

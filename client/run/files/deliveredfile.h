@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The file of an application or a template, as the program reads it.
@@ -119,4 +119,4 @@ inline SideFile reloadMarkOf(const std::string &path)
 
 void warnOfPublicSecret(const std::string &path);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <cstring>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -168,4 +168,4 @@ std::vector<std::string> Environment::selectVariables(const std::vector<std::str
     return texts;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

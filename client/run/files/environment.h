@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// The environment variables that the configurations of a program make.
@@ -57,4 +57,4 @@ private:
     std::vector<std::string> m_unexpanded; ///< Keys whose values have a ${NAME}
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -15,7 +15,7 @@
 #include <filesystem>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -107,4 +107,4 @@ std::optional<Error> FileWriter::continueStream()
     return error == 0 || error == EPIPE ? std::nullopt : std::optional(writeProblem(m_path, error));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Writes to whatever a path names. Follows symbolic links, and replaces nothing but regular files.
@@ -45,4 +45,4 @@ private:
     std::optional<std::string> m_pending; ///< The content for the next reader
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -186,4 +186,4 @@ void LocalCopy::warnOnce(const std::string &text)
         log(text);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <set>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// What one run leaves of an application for the next one: the memory of its ledger, and for a start without nodes the
@@ -54,4 +54,4 @@ private:
     std::set<std::string> m_warnings;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

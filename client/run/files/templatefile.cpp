@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 TemplateFile::TemplateFile(EventLoop &loop, TemplateSources &sources, const RunOptions::Rendering &rendering,
@@ -242,4 +242,4 @@ void TemplateFile::limitVersions(Versions &versions) const
     }
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using SharedHosts = std::shared_ptr<const TemplateValues>; ///< The lists of hosts of one template
@@ -100,4 +100,4 @@ private:
     std::string m_message; ///< The last failure that was logged
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

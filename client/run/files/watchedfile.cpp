@@ -18,7 +18,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -308,4 +308,4 @@ bool WatchedFile::writeRecord(const Checksum &placed) const
     return m_recordEntry.write(text.str());
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

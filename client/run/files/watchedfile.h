@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Writes a file, logs when something else changes it, and keeps a copy of an edit before it overwrites that.
@@ -86,4 +86,4 @@ private:
     Status m_target{}; ///< The same, but at the end of its links
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -14,7 +14,7 @@
 #include <cerrno>
 #include <cstdlib>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -99,4 +99,4 @@ bool namesStream(const std::string &file)
     return fs::is_other(file, error) || WriteTarget::of(file).isDescriptor;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

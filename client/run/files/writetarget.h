@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// What a write to a path reaches: the end of its chain of symbolic links. It need not exist.
@@ -32,4 +32,4 @@ struct WriteTarget {
 /// Returns whether the path names a device, a FIFO or a descriptor.
 bool namesStream(const std::string &file);
 
-} // namespace nesoi
+} // namespace nesoi::client

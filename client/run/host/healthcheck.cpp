@@ -6,7 +6,7 @@
 
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 HealthCheck::HealthCheck(EventLoop &loop, Options options, std::chrono::milliseconds timeout, Done done)
@@ -63,4 +63,4 @@ void HealthCheck::startCommand()
         m_command.start({.command = m_options.command, .variables = m_variables, .discardsOutput = true}, m_timeout);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Runs the health check of a program: first --check, and then --check-command. Without either, it always passes.
@@ -54,4 +54,4 @@ private:
     BackgroundCommand m_command;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

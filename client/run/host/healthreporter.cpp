@@ -8,7 +8,7 @@
 #include <chrono>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -147,4 +147,4 @@ void HealthReporter::receive(const HttpResponse &response, Message message)
         m_timer.start(90s + randomDelay(30s)); // The nodes keep a report for five minutes.
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

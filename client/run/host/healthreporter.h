@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using Conditions = std::map<InstanceCondition, std::string>; ///< Each with a fixed sentence
@@ -63,4 +63,4 @@ private:
     Timer m_timer;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

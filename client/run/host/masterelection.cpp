@@ -13,7 +13,7 @@
 #include <sstream>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -210,4 +210,4 @@ JsonMembers MasterElection::attributes()
     return m_rule.attributes();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

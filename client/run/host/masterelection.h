@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Connects MasterRule to the nodes, the heartbeats and the role file.
@@ -63,4 +63,4 @@ private:
     std::string m_status; ///< The last one that was logged
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -19,7 +19,7 @@
 #include <random>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -634,4 +634,4 @@ std::string Registration::document() const
     return printCompact(document);
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 struct HostOptions {
@@ -188,4 +188,4 @@ private:
     std::string m_problem; ///< The last one that was logged; empty after a success
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

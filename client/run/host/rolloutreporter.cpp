@@ -9,7 +9,7 @@
 #include <chrono>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -90,4 +90,4 @@ void RolloutReporter::cancel()
     m_retry.stop();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Writes /srv/SERVICE/HOST/report. So the leader of a rollout learns why a host is gone or unhealthy, which no
@@ -47,4 +47,4 @@ private:
     Timer m_retry;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

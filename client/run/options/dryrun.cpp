@@ -17,7 +17,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -266,4 +266,4 @@ int dryRun(Nodes &nodes, const RunOptions &options)
     return DryRun(nodes, options).exec();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -5,11 +5,11 @@
 
 #include "run/run.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Prints what run() would do at its start, and logs all that would fail. Writes nothing, and starts no process.
 /// Returns the exit code.
 int dryRun(Nodes &nodes, const RunOptions &options);
 
-} // namespace nesoi
+} // namespace nesoi::client

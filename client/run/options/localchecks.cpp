@@ -18,7 +18,7 @@
 #include <fstream>
 #include <sstream>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -121,4 +121,4 @@ Result<WritableFile, Error> checkWritable(const std::string &file)
     return WritableFile{exists ? kind : Created, permissions.str()};
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

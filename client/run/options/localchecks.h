@@ -7,7 +7,7 @@
 
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 // What a dry run finds out about this machine, without changing it.
@@ -31,4 +31,4 @@ struct WritableFile {
 /// Returns an error if FileWriter could not change this file.
 Result<WritableFile, Error> checkWritable(const std::string &file);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -19,7 +19,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -440,4 +440,4 @@ std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<s
     return std::nullopt;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

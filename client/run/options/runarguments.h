@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// What the command line of `nesoi run` contains, before it is checked.
@@ -37,4 +37,4 @@ struct RunArguments {
 /// Checks the arguments and completes their member `run`. command: the words after "--", if `hasDashes`.
 std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command, bool hasDashes);
 
-} // namespace nesoi
+} // namespace nesoi::client

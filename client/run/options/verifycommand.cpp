@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -85,4 +85,4 @@ std::vector<std::string> commandWithPath(std::vector<std::string> words, const s
     return words;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Splits the command of an option such as --verify into words, with quotes and backslashes as in a shell. Nothing is
@@ -22,4 +22,4 @@ bool isPathPlaceholder(const std::string &word);
 /// Puts a path in place of each placeholder. Appends it if there is none.
 std::vector<std::string> commandWithPath(std::vector<std::string> words, const std::string &path);
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <chrono>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -370,4 +370,4 @@ bool Admission::isNew(const Change &change) const
     return std::ranges::count(m_tried, change) == 0;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

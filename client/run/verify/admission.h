@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Accepts or refuses the new versions of applications, and the new hosts of templates.
@@ -111,4 +111,4 @@ private:
     bool m_isHeld = false;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

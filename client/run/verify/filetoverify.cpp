@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -72,4 +72,4 @@ void FileToVerify::remove()
     close(std::exchange(m_descriptor, -1));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// A hidden, temporary file with the next content of another file. It has the same extension.
@@ -37,4 +37,4 @@ private:
     int m_descriptor = -1; ///< Holds a lock, which tells other processes that the file is in use
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <iterator>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 Verifier::Verifier(EventLoop &loop, const RunOptions &options, Done done)
@@ -93,4 +93,4 @@ void Verifier::processResult(const std::optional<BackgroundCommand::Fault> &fail
         verifyNext();
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

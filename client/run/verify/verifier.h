@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Verifies the next content of a program's files together, in the background.
@@ -74,4 +74,4 @@ private:
     BackgroundCommand m_command;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

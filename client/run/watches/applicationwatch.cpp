@@ -8,7 +8,7 @@
 #include <chrono>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -366,4 +366,4 @@ Offers offersOf(const std::list<ApplicationWatch> &watches, SharedOffer (Ledger:
     return offers;
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

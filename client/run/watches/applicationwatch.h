@@ -15,7 +15,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Tells the Ledger of an application what the nodes and the last run have of it, and writes its file.
@@ -98,4 +98,4 @@ private:
 /// Returns one version of each application that has it. version: Ledger::wanted() or Ledger::good().
 Offers offersOf(const std::list<ApplicationWatch> &watches, SharedOffer (Ledger::*version)() const);
 
-} // namespace nesoi
+} // namespace nesoi::client

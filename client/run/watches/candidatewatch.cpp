@@ -11,7 +11,7 @@
 #include <tuple>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -174,4 +174,4 @@ SharedOffer CandidateWatch::parseCandidate() const
     return std::make_shared<const Offer>(std::move(offer));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

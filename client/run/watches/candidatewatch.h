@@ -13,7 +13,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Follows a host's part of the rollout of an application for a CandidateRule.
@@ -78,4 +78,4 @@ private:
     SharedOffer m_candidate;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

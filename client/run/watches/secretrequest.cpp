@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -116,4 +116,4 @@ void SecretRequest::finish(Result<SecretValues, SecretFailure> result)
     done(std::move(result));
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

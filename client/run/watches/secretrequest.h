@@ -12,7 +12,7 @@
 #include <functional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Why the values of secrets cannot be read.
@@ -61,4 +61,4 @@ private:
     SecretFailure m_failure;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

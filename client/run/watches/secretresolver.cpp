@@ -9,7 +9,7 @@
 #include <memory>
 #include <utility>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 using namespace std::chrono_literals;
@@ -108,4 +108,4 @@ void SecretResolver::fail(const std::string &detail)
             Offer{.configuration = {.version = m_offer->version()}, .source = m_offer->source, .failure = detail});
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

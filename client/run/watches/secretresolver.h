@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Replaces the references in an offer by the values of their secrets. After a failure that may pass, it tries again
@@ -56,4 +56,4 @@ private:
     std::string m_warnedVersion; ///< The last one whose warnings were logged
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

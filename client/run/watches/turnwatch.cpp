@@ -6,7 +6,7 @@
 #include "base/output.h"
 #include "net/historypages.h"
 
-namespace nesoi
+namespace nesoi::client
 {
 
 namespace
@@ -117,4 +117,4 @@ void TurnWatch::readStartVersion(const std::function<void(const std::string &)> 
     });
 }
 
-} // namespace nesoi
+} // namespace nesoi::client

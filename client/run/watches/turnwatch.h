@@ -9,7 +9,7 @@
 #include <functional>
 #include <string>
 
-namespace nesoi
+namespace nesoi::client
 {
 
 /// Asks the nodes for the place of a host in the queues of one application, as long as the Controller needs it.
@@ -44,4 +44,4 @@ private:
     Timer m_pause;
 };
 
-} // namespace nesoi
+} // namespace nesoi::client

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace nesoi::model
+namespace nesoi::client::model
 {
 
 using namespace std::chrono_literals;
@@ -214,4 +214,4 @@ void Checker::checkOutcome(const std::string &usedVersion) const
             "The last proven version is not reached.");
 }
 
-} // namespace nesoi::model
+} // namespace nesoi::client::model

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi::model
+namespace nesoi::client::model
 {
 
 /// Checks the promises of the manual for one application, and throws a Violation. It sees what a user could see: the
@@ -86,4 +86,4 @@ private:
     bool m_isFailing = false; ///< The last health check has failed, maybe with an earlier version.
 };
 
-} // namespace nesoi::model
+} // namespace nesoi::client::model

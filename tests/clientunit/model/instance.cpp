@@ -8,7 +8,7 @@
 #include <memory>
 #include <tuple>
 
-namespace nesoi::model
+namespace nesoi::client::model
 {
 
 using namespace std::chrono_literals;
@@ -364,4 +364,4 @@ void Instance::checkOutcome() const
         watch.checker.checkOutcome(watch.ledger.usedVersion());
 }
 
-} // namespace nesoi::model
+} // namespace nesoi::client::model

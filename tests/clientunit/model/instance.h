@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-namespace nesoi::model
+namespace nesoi::client::model
 {
 
 /// The exception that ends a run of `nesoi`.
@@ -68,4 +68,4 @@ private:
     std::optional<std::size_t> m_stepsLeft;
 };
 
-} // namespace nesoi::model
+} // namespace nesoi::client::model

@@ -14,7 +14,7 @@
 #include <cstdlib>
 #include <tuple>
 
-namespace nesoi::model
+namespace nesoi::client::model
 {
 
 using namespace std::chrono_literals;
@@ -336,4 +336,4 @@ std::string runSequences(unsigned count, Mutant mutant, std::string_view wanted)
     return failure;
 }
 
-} // namespace nesoi::model
+} // namespace nesoi::client::model

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace nesoi::model
+namespace nesoi::client::model
 {
 
 /// A deliberate mistake in the driver of the Controller, which shows that a check works.
@@ -30,4 +30,4 @@ enum class Mutant {
 /// string. Without a mutant, it also prints the trace. wanted: only violations that end with this text count.
 [[nodiscard]] std::string runSequences(unsigned count, Mutant mutant = Mutant::None, std::string_view wanted = {});
 
-} // namespace nesoi::model
+} // namespace nesoi::client::model

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace nesoi::model
+namespace nesoi::client::model
 {
 
 using Time = Controller::Time;
@@ -97,4 +97,4 @@ inline std::string describe(const SharedOffer &offer)
     return offer->version() + '=' + textOf(offer) + (offer->isCandidate() ? " (candidate)" : "");
 }
 
-} // namespace nesoi::model
+} // namespace nesoi::client::model

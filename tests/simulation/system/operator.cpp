@@ -116,7 +116,7 @@ bool Operator::isInUse(size_t password, const Store &store) const
     std::vector configs{SystemWorld::configIn(store.find(SystemWorld::pathOf(Script::Shop))->body())};
     for (const size_t number : m_machines) {
         configs.push_back(m_world.machines[number].configs[Script::Shop]);
-        for (const SharedOffer &offer : m_instances[number].memoryOf(Script::Shop).versions) {
+        for (const client::SharedOffer &offer : m_instances[number].memoryOf(Script::Shop).versions) {
             if (!m_world.script.revokesEarly)
                 configs.push_back(std::stoul(offer->configuration.bytes));
         }

@@ -95,7 +95,7 @@ void SystemHost::remove()
 
 std::optional<VirtualTime> SystemHost::letExpire()
 {
-    const std::optional<ReportRule::Report> report = m_rule.report();
+    const std::optional<client::ReportRule::Report> report = m_rule.report();
     if (!m_mayBeRegistered || !m_hasFloor || !report || report->state != InstanceState::Unhealthy)
         return std::nullopt;
     m_isLeftToExpire = true;
@@ -147,14 +147,14 @@ void SystemHost::sendReports()
         return;
     if (m_hasNewRefusal)
         sendRefusals(*node);
-    if (const std::optional<ReportRule::Report> report = m_rule.report())
+    if (const std::optional<client::ReportRule::Report> report = m_rule.report())
         return sendHealth(*node, *report);
     if (m_sent && m_sent->state == InstanceState::Unhealthy)
         node->remove(m_machine.host.part(ResourceKind::Health));
     m_sent.reset();
 }
 
-void SystemHost::sendHealth(RegistryNode &node, const ReportRule::Report &report)
+void SystemHost::sendHealth(RegistryNode &node, const client::ReportRule::Report &report)
 {
     const Health health{report.state, m_rule.isInterrupted(), m_notes};
     const bool isFailure = report.state == InstanceState::Unhealthy;

@@ -61,14 +61,14 @@ private:
 
     [[nodiscard]] ConfigValue attributes() const;
     [[nodiscard]] Document hostDocument() const;
-    void sendHealth(RegistryNode &node, const ReportRule::Report &report);
+    void sendHealth(RegistryNode &node, const client::ReportRule::Report &report);
     void sendRefusals(RegistryNode &node);
 
     const SystemWorld &m_world;
     Registry &m_registry;
     Machine &m_machine;
     const VirtualTime m_startedAt = m_world.now();
-    ReportRule m_rule;
+    client::ReportRule m_rule;
     Notes m_notes;
     std::optional<Document> m_document; ///< Of the host, until the notes change
     bool m_mayBeRegistered = false;

@@ -19,7 +19,7 @@ SystemInstance::SystemInstance(const SystemWorld &world, Registry &registry, Sys
 {
 }
 
-Ledger::Memory SystemInstance::memoryOf(Script::Application application) const
+client::Ledger::Memory SystemInstance::memoryOf(Script::Application application) const
 {
     return m_controller ? m_watches[application].ledger().memory() : m_disks[application].memory;
 }
@@ -51,11 +51,11 @@ void SystemInstance::tick()
 void SystemInstance::startProcess()
 {
     const VirtualTime probation = Script::probation / (m_world.has(Mutant::ShortProbation) ? 10 : 1);
-    m_controller.emplace(
-        Controller::Options{.notice = Controller::Notice::Direct,
-                            .hasHealthCheck = true,
-                            .ttl = std::chrono::seconds(m_world.script.ttl / second),
-                            .fallback = std::chrono::microseconds(m_world.has(Protection::Fallback) ? probation : 0)});
+    m_controller.emplace(client::Controller::Options{
+        .notice = client::Controller::Notice::Direct,
+        .hasHealthCheck = true,
+        .ttl = std::chrono::seconds(m_world.script.ttl / second),
+        .fallback = std::chrono::microseconds(m_world.has(Protection::Fallback) ? probation : 0)});
     for (const Script::Application application : Script::applications)
         m_watches.emplace_back(m_world, m_registry, m_machine, application, *m_controller, m_disks[application]);
     m_host.emplace(m_world, m_registry, m_machine);
@@ -74,20 +74,20 @@ void SystemInstance::endProcess()
 
 void SystemInstance::reconcile()
 {
-    Controller::Plan plan;
+    client::Controller::Plan plan;
     do {
         m_controller->advanceTo(m_world.steadyNow());
         std::ranges::for_each(m_watches, &SystemWatch::follow);
-        plan = m_controller->plan(Controller::Files::Current, {}, m_world.steadyNow());
+        plan = m_controller->plan(client::Controller::Files::Current, {}, m_world.steadyNow());
         carryOut(plan);
-        m_dueTime = m_controller->dueTime().value_or(Controller::Time::max());
-    } while (plan.action != Controller::Action::Wait);
+        m_dueTime = m_controller->dueTime().value_or(client::Controller::Time::max());
+    } while (plan.action != client::Controller::Action::Wait);
     publish(m_controller->isRunning() && m_controller->isLoaded());
 }
 
-void SystemInstance::carryOut(const Controller::Plan &plan)
+void SystemInstance::carryOut(const client::Controller::Plan &plan)
 {
-    using enum Controller::Action;
+    using enum client::Controller::Action;
     if (plan.action == Prepare || plan.action == Write) {
         for (const size_t application : Script::applications)
             m_controller->written(m_watches[application].ledger(), plan.versions[application], m_world.steadyNow());
@@ -105,7 +105,7 @@ void SystemInstance::publish(bool hasCurrentVersions)
                             .isTrial = hasCurrentVersions ? m_controller->isTrying() : last.isTrial};
     for (const size_t application : Script::applications) {
         const SystemWatch &watch = m_watches[application];
-        const Ledger &ledger = watch.ledger();
+        const client::Ledger &ledger = watch.ledger();
         SystemHost::Notes::Application &own = notes.applications[application];
         own.used = hasCurrentVersions ? ledger.usedVersion() : last.applications[application].used;
         own.refusal = ledger.refusal();
@@ -169,7 +169,7 @@ void SystemInstance::processExit()
     m_machine.readyAt.reset();
     m_checksAt = m_drainedAt = farAhead;
     m_controller->exited({HostCause::Exit, "The program has exited.", {}, 1}, m_world.steadyNow());
-    const bool restarts = m_controller->program() == Controller::Program::Restarting;
+    const bool restarts = m_controller->program() == client::Controller::Program::Restarting;
     m_host->enter(restarts ? InstanceState::Restarting : InstanceState::Crashed);
     reconcile();
     if (!m_keepsHost)

@@ -23,13 +23,13 @@ public:
     Q_DISABLE_COPY_MOVE(SystemInstance)
 
     void tick();
-    [[nodiscard]] Ledger::Memory memoryOf(Script::Application application) const;
+    [[nodiscard]] client::Ledger::Memory memoryOf(Script::Application application) const;
 
 private:
     void startProcess();
     void endProcess();
     void reconcile();
-    void carryOut(const Controller::Plan &plan);
+    void carryOut(const client::Controller::Plan &plan);
     void publish(bool hasCurrentVersions);
     void startProgram();
     void restartProgram();
@@ -45,10 +45,10 @@ private:
     std::array<SystemWatch::Disk, Script::applications.size()> m_disks;
 
     // Only while the process runs:
-    std::optional<Controller> m_controller;
+    std::optional<client::Controller> m_controller;
     std::deque<SystemWatch> m_watches;
     std::optional<SystemHost> m_host;
-    Controller::Time m_dueTime;
+    client::Controller::Time m_dueTime;
     VirtualTime m_programStartedAt = 0;
     VirtualTime m_checksAt = farAhead;
     VirtualTime m_drainedAt = farAhead;

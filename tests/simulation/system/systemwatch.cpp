@@ -16,24 +16,24 @@ namespace nesoi::simulation
 namespace
 {
 
-Configuration configurationOf(const SystemWorld &world, size_t config, std::string version)
+client::Configuration configurationOf(const SystemWorld &world, size_t config, std::string version)
 {
-    Configuration configuration{.bytes = std::to_string(config), .version = std::move(version)};
+    client::Configuration configuration{.bytes = std::to_string(config), .version = std::move(version)};
     if (world.script.configs[config].application == Script::Shop)
         configuration.pins["db"] = std::to_string(world.passwords[config]);
     return configuration;
 }
 
-SharedOffer offerOf(const SystemWorld &world, const Record &application)
+client::SharedOffer offerOf(const SystemWorld &world, const Record &application)
 {
-    return std::make_shared<const Offer>(Offer{configurationOf(world, SystemWorld::configIn(application.body()),
-                                                               application.time.toUpdatedAt().toStdString())});
+    return std::make_shared<const client::Offer>(client::Offer{configurationOf(
+        world, SystemWorld::configIn(application.body()), application.time.toUpdatedAt().toStdString())});
 }
 
 } // namespace
 
 SystemWatch::SystemWatch(const SystemWorld &world, Registry &registry, const Machine &machine,
-                         Script::Application application, Controller &controller, Disk &disk)
+                         Script::Application application, client::Controller &controller, Disk &disk)
     : m_world(world)
     , m_registry(registry)
     , m_machine(machine)
@@ -79,9 +79,9 @@ void SystemWatch::readApplication(RegistryNode &node)
         return;
     m_application = stored;
     m_disk.position = stored->version();
-    const SharedOffer offer = offerOf(m_world, *stored);
+    const client::SharedOffer offer = offerOf(m_world, *stored);
     if (!takesTurnsInService(node.store(), *stored, SystemWorld::service()))
-        return m_ledger.store(offer, hasLatecomerRules(*stored) ? TurnReason::Waves : TurnReason::None);
+        return m_ledger.store(offer, hasLatecomerRules(*stored) ? client::TurnReason::Waves : client::TurnReason::None);
     if (!m_ledger.written()) {
         const TurnPlace place = *node.latecomers().placeInService(m_path, m_machine.host, m_world.clusterNow());
         if (const RecordPointer earlier = m_registry.findVersion(m_path, toByteArray(place.startVersion))) {
@@ -90,7 +90,7 @@ void SystemWatch::readApplication(RegistryNode &node)
             return m_ledger.store(offerOf(m_world, *earlier));
         }
     }
-    m_ledger.store(offer, TurnReason::Budget);
+    m_ledger.store(offer, client::TurnReason::Budget);
 }
 
 void SystemWatch::readPart(const Store &store)
@@ -117,11 +117,12 @@ void SystemWatch::offerCandidate()
         m_candidate.reset();
     } else if (!m_candidate || m_candidate->version() != m_rule.candidate()) {
         const ConfigValue rollout = parseJsonOrNull(asStd(m_rollout->body()));
-        Offer offer{configurationOf(m_world, countMember(rollout.at("application"), "config"), m_rule.candidate()),
-                    Offer::Source::Rollout};
+        client::Offer offer{
+            configurationOf(m_world, countMember(rollout.at("application"), "config"), m_rule.candidate()),
+            client::Offer::Source::Rollout};
         if (const std::optional<CandidateRule::Duration> timeout = m_rule.timeout())
             offer.dueAt = m_world.steadyNow() + *timeout;
-        m_candidate = std::make_shared<const Offer>(std::move(offer));
+        m_candidate = std::make_shared<const client::Offer>(std::move(offer));
     }
     m_ledger.setRollout(m_rule.base(), m_candidate);
     m_disk.lastFailure = m_rule.lastFailure();
@@ -132,7 +133,7 @@ void SystemWatch::askForPlace(RegistryNode *node)
     std::chrono::seconds pause = m_ledger.turn().pause();
     if (node) {
         const auto ask
-            = m_queue.first == Controller::Queue::Service ? &Latecomers::placeInService : &Latecomers::placeOf;
+            = m_queue.first == client::Controller::Queue::Service ? &Latecomers::placeInService : &Latecomers::placeOf;
         const TurnPlace place
             = (node->latecomers().*ask)(m_path, m_machine.host, m_world.clusterNow()).value_or(TurnPlace());
         m_world.log(m_machine,
@@ -145,7 +146,7 @@ void SystemWatch::askForPlace(RegistryNode *node)
 void SystemWatch::follow()
 {
     if (m_postponed && (m_ledger.written() || (m_ledger.refusal() && !m_ledger.good())))
-        m_ledger.store(std::exchange(m_postponed, {}), TurnReason::Budget);
+        m_ledger.store(std::exchange(m_postponed, {}), client::TurnReason::Budget);
     if (m_startPlace.isHeld && m_startPlace.version == m_ledger.awaitedVersion())
         m_controller.observePlace(m_ledger, std::exchange(m_startPlace, {}), m_world.steadyNow());
     if (m_rule.isWithdrawn()
@@ -156,8 +157,8 @@ void SystemWatch::follow()
     std::ignore = m_ledger.takeTransitions();
     if (const std::pair queue(m_controller.queueOf(m_ledger), m_ledger.awaitedVersion()); queue != m_queue) {
         m_queue = queue;
-        m_asksAt
-            = queue.first == Controller::Queue::None ? farAhead : m_world.now() + (queue.second.empty() ? 0 : second);
+        m_asksAt = queue.first == client::Controller::Queue::None ? farAhead
+                                                                  : m_world.now() + (queue.second.empty() ? 0 : second);
     }
 }
 
@@ -166,8 +167,9 @@ void SystemWatch::save() const
     m_disk.memory = m_ledger.memory();
     if (!m_world.has(Protection::Fallback) && !m_disk.memory.refusal)
         m_disk.memory.versions.clear();
-    if (const SharedOffer good = m_ledger.good())
-        m_disk.file = std::make_shared<const Offer>(Offer{{good->configuration.bytes}, Offer::Source::File});
+    if (const client::SharedOffer good = m_ledger.good())
+        m_disk.file = std::make_shared<const client::Offer>(
+            client::Offer{{good->configuration.bytes}, client::Offer::Source::File});
 }
 
 } // namespace nesoi::simulation

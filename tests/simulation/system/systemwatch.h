@@ -18,14 +18,14 @@ class SystemWatch
 public:
     /// What outlasts a process.
     struct Disk {
-        Ledger::Memory memory{};
-        SharedOffer file{};
+        client::Ledger::Memory memory{};
+        client::SharedOffer file{};
         std::string lastFailure{};
         RecordVersion position{};
     };
 
     SystemWatch(const SystemWorld &world, Registry &registry, const Machine &machine, Script::Application application,
-                Controller &controller, Disk &disk);
+                client::Controller &controller, Disk &disk);
 
     /// Returns whether the Controller may have another plan. node: null if the instance reaches none.
     [[nodiscard]] bool poll(RegistryNode *node);
@@ -34,7 +34,7 @@ public:
     /// Call it when the process exits.
     void save() const;
 
-    [[nodiscard]] Ledger &ledger() const { return m_ledger; }
+    [[nodiscard]] client::Ledger &ledger() const { return m_ledger; }
     [[nodiscard]] const CandidateRule &rule() const { return m_rule; }
 
 private:
@@ -47,22 +47,22 @@ private:
     Registry &m_registry;
     const Machine &m_machine;
     const ResourcePath &m_path;
-    Controller &m_controller;
+    client::Controller &m_controller;
     Disk &m_disk;
-    Ledger &m_ledger;
+    client::Ledger &m_ledger;
     std::pair<const RegistryNode *, quint64> m_revision; ///< At the last read
 
     RecordPointer m_application;
-    SharedOffer m_postponed; ///< The stored version, until the program has the one that the others run
+    client::SharedOffer m_postponed; ///< The stored version, until the program has the one that the others run
     TurnPlace m_startPlace;
 
     CandidateRule m_rule;
     std::string m_meaning; ///< Of the last part
     std::optional<CandidateRule::Time> m_refreshedAt;
     RecordPointer m_rollout; ///< The last one that the rule has accepted
-    SharedOffer m_candidate;
+    client::SharedOffer m_candidate;
 
-    std::pair<Controller::Queue, std::string> m_queue; ///< With the awaited version
+    std::pair<client::Controller::Queue, std::string> m_queue; ///< With the awaited version
     VirtualTime m_asksAt = farAhead;
 };
 
