@@ -7662,6 +7662,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>No instance is in service.</source>
         <translation>Keine Instanz ist in Betrieb.</translation>
     </message>
+    <message>
+        <source>Check the disks and the permissions on these hosts.</source>
+        <translation>Prüfen Sie die Datenträger und die Berechtigungen auf diesen Hosts.</translation>
+    </message>
+    <message>
+        <source>Check that the tokens of these instances may read the application and its secrets.</source>
+        <translation>Prüfen Sie, ob die Token dieser Instanzen die Anwendung und ihre Secrets lesen dürfen.</translation>
+    </message>
+    <message>
+        <source>The instances change in turns. If this lasts, see their logs.</source>
+        <translation>Die Instanzen wechseln nacheinander. Wenn das anhält, sehen Sie in ihren Logs nach.</translation>
+    </message>
+    <message>
+        <source>Check the disk and the permissions on that host, and roll the change out again.</source>
+        <translation>Prüfen Sie den Datenträger und die Berechtigungen auf diesem Host, und rollen Sie die Änderung erneut aus.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7662,6 +7662,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>No instance is in service.</source>
         <translation>No instance is in service.</translation>
     </message>
+    <message>
+        <source>Check the disks and the permissions on these hosts.</source>
+        <translation>Check the disks and the permissions on these hosts.</translation>
+    </message>
+    <message>
+        <source>Check that the tokens of these instances may read the application and its secrets.</source>
+        <translation>Check that the tokens of these instances may read the application and its secrets.</translation>
+    </message>
+    <message>
+        <source>The instances change in turns. If this lasts, see their logs.</source>
+        <translation>The instances change in turns. If this lasts, see their logs.</translation>
+    </message>
+    <message>
+        <source>Check the disk and the permissions on that host, and roll the change out again.</source>
+        <translation>Check the disk and the permissions on that host, and roll the change out again.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

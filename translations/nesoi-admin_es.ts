@@ -7662,6 +7662,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>No instance is in service.</source>
         <translation>Ninguna instancia está en servicio.</translation>
     </message>
+    <message>
+        <source>Check the disks and the permissions on these hosts.</source>
+        <translation>Compruebe los discos y los permisos de esos hosts.</translation>
+    </message>
+    <message>
+        <source>Check that the tokens of these instances may read the application and its secrets.</source>
+        <translation>Compruebe que los tokens de esas instancias pueden leer la aplicación y sus secretos.</translation>
+    </message>
+    <message>
+        <source>The instances change in turns. If this lasts, see their logs.</source>
+        <translation>Las instancias cambian por turnos. Si esto se prolonga, consulte sus registros.</translation>
+    </message>
+    <message>
+        <source>Check the disk and the permissions on that host, and roll the change out again.</source>
+        <translation>Compruebe el disco y los permisos de ese host, y vuelva a desplegar el cambio.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7662,6 +7662,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>No instance is in service.</source>
         <translation>Aucune instance n’est en service.</translation>
     </message>
+    <message>
+        <source>Check the disks and the permissions on these hosts.</source>
+        <translation>Vérifiez les disques et les autorisations sur ces hôtes.</translation>
+    </message>
+    <message>
+        <source>Check that the tokens of these instances may read the application and its secrets.</source>
+        <translation>Vérifiez que les jetons de ces instances peuvent lire l’application et ses secrets.</translation>
+    </message>
+    <message>
+        <source>The instances change in turns. If this lasts, see their logs.</source>
+        <translation>Les instances changent à tour de rôle. Si cela dure, consultez leurs journaux.</translation>
+    </message>
+    <message>
+        <source>Check the disk and the permissions on that host, and roll the change out again.</source>
+        <translation>Vérifiez le disque et les autorisations sur cet hôte, puis redéployez la modification.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

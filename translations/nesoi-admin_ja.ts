@@ -7558,6 +7558,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>No instance is in service.</source>
         <translation>運用中のインスタンスはありません。</translation>
     </message>
+    <message>
+        <source>Check the disks and the permissions on these hosts.</source>
+        <translation>該当するホストのディスクと権限を確認してください。</translation>
+    </message>
+    <message>
+        <source>Check that the tokens of these instances may read the application and its secrets.</source>
+        <translation>該当するインスタンスのトークンがアプリケーションとそのシークレットを読み取れるか確認してください。</translation>
+    </message>
+    <message>
+        <source>The instances change in turns. If this lasts, see their logs.</source>
+        <translation>インスタンスは順番に切り替わります。この状態が続く場合は、ログを確認してください。</translation>
+    </message>
+    <message>
+        <source>Check the disk and the permissions on that host, and roll the change out again.</source>
+        <translation>そのホストのディスクと権限を確認して、もう一度ロールアウトしてください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7662,6 +7662,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>No instance is in service.</source>
         <translation>Ingen instans är i drift.</translation>
     </message>
+    <message>
+        <source>Check the disks and the permissions on these hosts.</source>
+        <translation>Kontrollera diskarna och behörigheterna på dessa värdar.</translation>
+    </message>
+    <message>
+        <source>Check that the tokens of these instances may read the application and its secrets.</source>
+        <translation>Kontrollera att instansernas token får läsa applikationen och dess hemligheter.</translation>
+    </message>
+    <message>
+        <source>The instances change in turns. If this lasts, see their logs.</source>
+        <translation>Instanserna byter i tur och ordning. Se deras loggar om det dröjer.</translation>
+    </message>
+    <message>
+        <source>Check the disk and the permissions on that host, and roll the change out again.</source>
+        <translation>Kontrollera disken och behörigheterna på den värden och rulla ut ändringen igen.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

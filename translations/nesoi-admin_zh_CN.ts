@@ -7558,6 +7558,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>No instance is in service.</source>
         <translation>没有启用中的实例。</translation>
     </message>
+    <message>
+        <source>Check the disks and the permissions on these hosts.</source>
+        <translation>请检查这些主机上的磁盘和权限。</translation>
+    </message>
+    <message>
+        <source>Check that the tokens of these instances may read the application and its secrets.</source>
+        <translation>请检查这些实例的令牌是否有权读取该应用及其密钥。</translation>
+    </message>
+    <message>
+        <source>The instances change in turns. If this lasts, see their logs.</source>
+        <translation>实例正在依次切换。如果这种情况持续，请查看它们的日志。</translation>
+    </message>
+    <message>
+        <source>Check the disk and the permissions on that host, and roll the change out again.</source>
+        <translation>请检查该主机上的磁盘和权限，然后重新发布此更改。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

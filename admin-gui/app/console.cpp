@@ -145,8 +145,7 @@ void Console::showBadges()
 {
     QHash<QString, Badge> badges;
     for (const AttentionProblem &problem : StatusWatch::of(m_client).problems()) {
-        if (problem.type == StatusType::RolloutWaiting
-            && problem.details[u"approved"].toInt() < problem.details[u"approvals"].toInt())
+        if (problem.type == StatusType::RolloutWaiting && problem.situation != StatusSituation::Approved)
             badges[pageId::overview] = {badges[pageId::overview].count + 1, Badge::Kind::Proposals};
         if (!problem.isProblem())
             continue;

@@ -73,7 +73,7 @@ Place placeOfEntry(const AttentionEntry &entry)
     const auto path = ResourcePath::parse(entry.path);
     if (!path || entry.path.startsWith("/cluster"))
         return placeOfMember(entry.member());
-    if (entry.details.contains(u"rollout_state"))
+    if (entry.situation == StatusSituation::Urgent)
         return placeOf(path->part(ResourceKind::Rollout));
     Place instances{pageId::applications, QString::fromLatin1(entry.path) + QLatin1StringView("/status")};
     if (entry.type == VersionRefused && entry.timeIn(u"working_version") > 0)

@@ -7,7 +7,6 @@
 #include "models/hostmodel.h"
 
 #include <QDateTime>
-#include <QHash>
 #include <QLocale>
 #include <QStringList>
 
@@ -47,16 +46,6 @@ QString attributedText(const QString &name, const QString &text)
     return name + (name.isEmpty() || text.isEmpty() ? QString() : u": "_s) + text;
 }
 
-/// Returns what to do if instances wait for an application, with "%1" for its path.
-QString adviceForWaiting(const EntryDetails &details)
-{
-    if (details.object.contains(u"deleted_at"))
-        return StatusTexts::tr("Undo the deletion of %1, or stop these instances.");
-    if (details.text(u"wait_cause") == u"missing")
-        return StatusTexts::tr("Create %1, or correct --app of these instances.");
-    return StatusTexts::tr("See the logs of these instances to find out why they wait for %1.");
-}
-
 } // namespace
 
 QString StatusTexts::subject(const AttentionEntry &entry)
@@ -68,271 +57,280 @@ QString StatusTexts::subject(const AttentionEntry &entry)
 
 StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
 {
-    const EntryDetails details{entry.details};
-    for (const auto describeKind :
-         {describeService, describeCondition, describeResource, describeInstances, describeChange, describeNodes}) {
-        std::optional<Description> known = describeKind(entry);
-        if (!known)
-            continue;
-        const QString application = details.text(u"application");
-        if (!application.isEmpty() && entry.details.contains(u"wait_cause")) {
-            known->nextStep = adviceForWaiting(details).arg(application);
-        } else if (!application.isEmpty()) {
-            //: %1: path of an application. It was changed just before instances failed.
-            known->summary += u' ' + tr("Just before, %1 was changed.").arg(application);
-            known->nextStep = tr("Review that change, and undo it if it is the cause.");
-        }
-        QString &summary = known->summary;
-        if (const RolloutHost failure = parseHostFailure(entry.details); !failure.cause.name().empty()) {
-            const QString host = QString::fromStdString(failure.blamedPath()).section(u'/', 2);
-            summary += u' ' + attributedText(host, instanceFailureText(failure));
-        }
-        const QString author = attributedText(details.text(u"by"), details.text(u"reason"));
-        if (!author.isEmpty() && entry.type != StatusType::VersionReverted) // Its reason is a sentence of the leader.
-            summary += u" (%1)"_s.arg(author);
-        summary = statusTextLine(summary);
-        return *known;
+    if (!entry.isRejection && (!entry.type || !entry.situation))
+        return {statusTextLine(entry.summary), statusTextLine(entry.nextStep)};
+    Description description = entry.isRejection
+        ? Description{tr("Your proposal was rejected."), tr("Edit the change, and propose it again."), tr("rejected")}
+        : describeSituation(*entry.situation, entry.details, describeType(*entry.type, entry.details));
+    QString &summary = description.summary;
+    if (const RolloutHost failure = parseHostFailure(entry.details); !failure.cause.name().empty()) {
+        const QString host = QString::fromStdString(failure.blamedPath()).section(u'/', 2);
+        summary += u' ' + attributedText(host, instanceFailureText(failure));
     }
-    return {statusTextLine(entry.summary), statusTextLine(entry.nextStep)};
+    const QString author = attributedText(entry.details[u"by"].toString(), entry.details[u"reason"].toString());
+    if (!author.isEmpty() && entry.type != StatusType::VersionReverted) // Its reason is a sentence of the leader.
+        summary += u" (%1)"_s.arg(author);
+    summary = statusTextLine(summary);
+    return description;
 }
 
-StatusTexts::Description StatusTexts::describeHealth(const AttentionEntry &entry)
+/// The table of the words for the usual situation of each type.
+StatusTexts::Description StatusTexts::describeType(StatusType type, const QJsonObject &object)
 {
-    const EntryDetails details{entry.details};
-    //: %1 and %2: numbers of instances of a service.
-    const QString count = tr("%1 of %2 healthy").arg(details.number(u"healthy"), details.number(u"instances"));
-    return {attributedText(count, details.text(u"detail")) + u'.', tr("See the logs of these instances."), count};
-}
-
-std::optional<StatusTexts::Description> StatusTexts::describeService(const AttentionEntry &entry)
-{
-    const EntryDetails details{entry.details};
-    if (entry.type == StatusType::ServiceUnhealthy || entry.type == StatusType::InstancesUnhealthy)
-        return describeHealth(entry);
-    if (entry.type == StatusType::ServiceDown)
-        return {{tr("No host is usable (expired: %1, out of service: %2).")
-                     .arg(details.number(u"expired"), details.number(u"maintenance")),
-                 tr("Start an instance, or put a host back into service."),
-                 //: State of a service that has no usable host.
-                 tr("down")}};
-    if (entry.type == StatusType::ServiceGone)
-        return {{tr("The last instance of the service is gone."),
-                 tr("If this is not intended, see the logs of its instances and the recent changes."),
-                 //: State of a service whose last host was deleted.
-                 tr("gone")}};
-    if (entry.type == StatusType::HostsMissing)
-        return {{tr("Hosts are missing since the restore (returned: %1, in the backup: %2).")
-                     .arg(details.number(u"returned"), details.number(u"hosts")),
-                 tr("If the tokens of the instances are newer than the backup, issue them again.")}};
-    if (entry.type == StatusType::MasterLost)
-        //: %1: path of a host.
-        return {{tr("The service has lost its master %1.").arg(details.text(u"master")),
-                 tr("Bring that host back, or make another one the master.")}};
-    if (entry.type == StatusType::HostsExpired)
-        return {{tr("%1 of %Ln host(s) expired.", nullptr, details.count(u"hosts")).arg(details.number(u"expired")),
-                 tr("Restart their programs, or delete the hosts that are gone for good.")}};
-    if (entry.type == StatusType::HostsDisabled)
-        return {{tr("%1 of %Ln host(s) out of service.", nullptr, details.count(u"hosts"))
-                     .arg(details.number(u"maintenance")),
-                 tr("Put them back in service when they are ready.")}};
-    if (entry.type == StatusType::FloorHolding)
-        //: The floor is the smallest share of a service's hosts that must be alive.
-        return {{tr("The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).")
-                     .arg(details.number(u"alive"), details.number(u"held")),
-                 tr("Restart their programs, or delete the hosts that are gone for good."), tr("below its floor")}};
-    if (entry.type == StatusType::TokenRefused)
-        //: %1: name of a token.
-        return {{tr("%Ln host(s) expired because of refused tokens, such as “%1”.", nullptr, details.count(u"count"))
-                     .arg(details.text(u"client")),
-                 tr("Extend or correct these tokens, or give the instances new ones.")}};
-    return std::nullopt;
-}
-
-std::optional<StatusTexts::Description> StatusTexts::describeCondition(const AttentionEntry &entry)
-{
-    const EntryDetails details{entry.details};
+    using enum StatusType;
+    const EntryDetails details{object};
+    const int instances = details.count(u"instances");
     const auto counted = [&details](const QString &text, const QString &nextStep) {
         const QString example = attributedText(details.text(u"host").section(u'/', 2), details.text(u"detail"));
         return Description{text.arg(details.number(u"count")) + u' ' + example, nextStep};
     };
     const QString seeLogs = tr("See the logs of these instances.");
-    if (entry.type == StatusType::NameShared)
-        return counted(tr("Host names that several instances use: %1."), tr("Give each instance its own name."));
-    if (entry.type == StatusType::ReloadFailing)
-        return counted(tr("Instances whose reload keeps failing: %1."), seeLogs);
-    if (entry.type == StatusType::TemplateFailing)
-        return counted(tr("Instances that cannot render a template: %1."), seeLogs);
-    if (entry.type == StatusType::FileEdited)
-        return counted(tr("Instances whose file was edited or deleted outside of Nesoi: %1."), seeLogs);
-    if (entry.type == StatusType::HealthFlapping)
-        return counted(tr("Instances whose health keeps changing: %1."), seeLogs);
-    if (entry.type == StatusType::InstancesWaiting)
-        return counted(tr("Instances that are waiting for their configuration: %1."), seeLogs);
-    return std::nullopt;
-}
-
-std::optional<StatusTexts::Description> StatusTexts::describeResource(const AttentionEntry &entry)
-{
-    const EntryDetails details{entry.details};
-    if (entry.type == StatusType::PolicyDeleted)
-        return {{tr("The policy was deleted, so its rules no longer apply."),
-                 tr("If this is not intended, undo the deletion.")}};
-    if (entry.type == StatusType::SecretDestroyed)
-        return {{tr("Its version of the secret “%1” was destroyed, so no new instance can start.")
-                     .arg(details.text(u"secret")),
-                 tr("Roll out another version of the secret.")}};
-    if (entry.type == StatusType::WebHookFailing)
-        return {{tr("%Ln delivery attempt(s) to a web-hook failed.", nullptr, details.count(u"attempts")),
-                 tr("See its deliveries for the cause, and check the receiver.")}};
-    if (entry.type == StatusType::TokenExpiring)
-        //: %1: date and time.
-        return {{(details.hasExpired() ? tr("The token expired on %1.") : tr("The token expires on %1."))
-                     .arg(details.expiryText()),
-                 tr("Extend or replace the token, or delete it if it is no longer used.")}};
-    return std::nullopt;
-}
-
-std::optional<StatusTexts::Description> StatusTexts::describeInstances(const AttentionEntry &entry)
-{
-    const EntryDetails details{entry.details};
-    const int instances = details.count(u"instances");
-    if (entry.type == StatusType::VersionRefused && entry.details.contains(u"restart_budget"))
-        return {{tr("The current version failed on the first instances, so it is held back from the others."),
-                 tr("Correct the configuration, or undo the change."), tr("refused")}};
-    if (entry.type == StatusType::VersionRefused)
-        return {
-            {tr("%1 of %Ln instance(s) refused the current version.", nullptr, instances).arg(details.number(u"count")),
-             entry.details.contains(u"suspected") ? tr("The version had been healthy, so it gets a second trial.")
-                                                  : tr("Correct the configuration, or undo the change."),
-             tr("refused")}};
-    if (entry.type == StatusType::VersionOutdated)
-        return {
-            {tr("An outdated version runs on %1 of %Ln instance(s).", nullptr, instances).arg(details.number(u"count")),
-             tr("See the logs of these instances."), tr("old version")}};
-    if (entry.type == StatusType::VersionKept)
-        return {{tr("A version that the restored backup lacks runs on %1 of %Ln instance(s).", nullptr, instances)
-                     .arg(details.number(u"count")),
-                 tr("Roll that configuration out again, because new instances cannot get it.")}};
-    if (entry.type == StatusType::ApplicationDeleted)
-        return {{tr("The application was deleted, but is still used by %Ln instance(s).", nullptr, instances),
-                 tr("If this is not intended, undo the deletion.")}};
-    if (entry.type == StatusType::PatchIgnored)
-        return {{tr("Patches are ignored by %Ln instance(s) with an older nesoi.", nullptr, details.count(u"count")),
-                 tr("Upgrade nesoi on these hosts.")}};
-    return std::nullopt;
-}
-
-std::optional<StatusTexts::Description> StatusTexts::describeChange(const AttentionEntry &entry)
-{
-    const EntryDetails details{entry.details};
-    if (entry.type == StatusType::VersionReverted)
-        return {{tr("The last change was reverted, because most instances had refused it."),
-                 tr("Fix the cause, and roll the change out again."), tr("reverted")}};
-    if (entry.type == StatusType::RevertBlocked)
-        return {{tr("The refused version cannot be reverted automatically.") + u' '
-                     + obstacleText(details.text(u"obstacle")),
-                 tr("Correct the configuration, or undo the change.")}};
-    if (entry.type == StatusType::StoredUntested)
-        return {{tr("A change was stored untested for some or all instances."), tr("Review the change in the history."),
-                 tr("untested")}};
-    if (entry.type == StatusType::ProposalFailed)
-        //: %1: English text that says why.
-        return {{tr("A proposed change could not start. %1").arg(details.text(u"detail")),
-                 tr("Fix the cause, and roll the change out again."), tr("not started")}};
-    if (entry.type == StatusType::RolloutRunning)
-        return {{tr("A rollout is in step %1 of %2.").arg(details.number(u"step"), details.number(u"steps")),
-                 tr("Follow its progress, or abort it."), tr("rolling out")}};
-    if (entry.type == StatusType::RolloutWaiting && details.count(u"approved") < details.count(u"approvals"))
-        return {{tr("A rollout is waiting for approval (%1 of %2).")
-                     .arg(details.number(u"approved"), details.number(u"approvals")),
-                 tr("A person other than its author must review and approve it."), tr("needs approval")}};
-    if (entry.type == StatusType::RolloutWaiting)
-        return {{tr("A rollout is waiting to start."), tr("Follow its progress, or abort it."), tr("waiting")}};
-    if (entry.isRejection)
-        return {{tr("Your proposal was rejected."), tr("Edit the change, and propose it again."), tr("rejected")}};
-    if (entry.type == StatusType::RolloutRolledBack)
-        return {{tr("The rollout was rolled back."), tr("Fix the cause, and roll the change out again."),
-                 tr("rolled back")}};
-    if (entry.type == StatusType::EmergencyWrite)
-        return {{tr("An emergency write or an urgent rollout bypassed the policy."),
-                 tr("Review the change in the history."), tr("emergency")}};
-    return std::nullopt;
-}
-
-QString StatusTexts::obstacleText(const QString &obstacle)
-{
-    const QHash<QString, QString> texts{
-        {u"change"_s, tr("A rollout is running, or a proposal is waiting.")},
-        {u"schema"_s, tr("The previous version violates the schema.")},
-        {u"secret"_s, tr("The previous version needs a secret that was destroyed.")},
-        {u"history"_s, tr("The history does not have the previous version.")},
-        {u"other-version"_s, tr("Most instances do not run the previous version.")},
-        {u"revert"_s, tr("The refused version is a revert itself.")},
-        {u"other-application"_s, tr("Another application was refused with it, and cannot be reverted.")},
-    };
-    return texts.value(obstacle, obstacle);
-}
-
-std::optional<StatusTexts::Description> StatusTexts::describeNodes(const AttentionEntry &entry)
-{
-    const EntryDetails details{entry.details};
     const QString checkNetwork = tr("Check that the nodes are running and can reach each other.");
     const QString checkDisk = tr("Check the free disk space and the node's log.");
-    if (entry.type == StatusType::NodeDead && entry.details.contains(u"voter"))
-        return {{tr("The node is dead."), tr("Start it, or hand its vote over with nesoi voters set.")}};
-    if (entry.type == StatusType::NodeDead)
-        return {{tr("The node is dead."), tr("Start it again, or remove it from the cluster.")}};
-    if (entry.type == StatusType::NodeLeft)
-        return {{tr("The node has left the cluster."), tr("Start it again if it is still needed.")}};
-    if (entry.type == StatusType::NodeSuspect)
-        return {{tr("The node has been silent for longer than usual."), checkNetwork}};
-    if (entry.type == StatusType::NodeCutOff)
-        return {{tr("The node is cut off from the majority."), checkNetwork}};
-    if (entry.type == StatusType::NodeBehind)
-        return {{tr("The node may lack recent changes."), checkNetwork}};
-    if (entry.type == StatusType::NoLeader)
-        return {{tr("There is no leader, so web-hooks and rollouts are paused."), checkNetwork}};
-    if (entry.type == StatusType::NodeDiskFailing)
-        return {{tr("The node cannot write to its disk."), checkDisk}};
-    if (entry.type == StatusType::NodeFileDamaged)
-        return {{tr("The node's data file is damaged."), tr("Read the node's log before you stop it.")}};
-    if (entry.type == StatusType::NodeDiskLow)
-        return {{tr("The node's disk is nearly full."), checkDisk}};
-    if (entry.type == StatusType::NodeDiskSlow)
-        return {{tr("The node's disk is slow."), tr("Check the disk and what else uses it.")}};
-    if (entry.type == StatusType::BackupOld)
-        return {{tr("The last backup has failed or is too old."), checkDisk}};
-    if (entry.type == StatusType::NodeStorageFull && entry.details.contains(u"memory"))
-        return {{tr("The node uses more than 60 % of its memory."), tr("Delete data, or raise the limit.")}};
-    if (entry.type == StatusType::NodeStorageFull)
-        return {{tr("The data uses more than 80 % of --max-storage."), tr("Delete data, or raise the limit.")}};
-    if (entry.type == StatusType::NodeClockWrong)
-        return {{tr("The node's clock is wrong."), tr("Synchronize the clocks with NTP.")}};
-    if (entry.type == StatusType::SecretsKeyMissing)
-        return {{tr("The node lacks a key that secrets are encrypted with."), tr("Give all nodes the same keys.")}};
-    if (entry.type == StatusType::IssuerKeysMissing)
-        return {{tr("The node has no keys of a trusted issuer, so sign-ins with its JWTs fail."),
-                 tr("See the node's log for the issuer and the cause.")}};
-    if (entry.type == StatusType::CertificateExpiring || entry.type == StatusType::CertificateExpired)
+    switch (type) {
+    case ServiceUnhealthy:
+    case InstancesUnhealthy: {
+        //: %1 and %2: numbers of instances of a service.
+        const QString count = tr("%1 of %2 healthy").arg(details.number(u"healthy"), details.number(u"instances"));
+        return {attributedText(count, details.text(u"detail")) + u'.', seeLogs, count};
+    }
+    case ServiceDown:
+        return {tr("No host is usable (expired: %1, out of service: %2).")
+                    .arg(details.number(u"expired"), details.number(u"maintenance")),
+                tr("Start an instance, or put a host back into service."),
+                //: State of a service that has no usable host.
+                tr("down")};
+    case ServiceGone:
+        return {tr("The last instance of the service is gone."),
+                tr("If this is not intended, see the logs of its instances and the recent changes."),
+                //: State of a service whose last host was deleted.
+                tr("gone")};
+    case HostsMissing:
+        return {tr("Hosts are missing since the restore (returned: %1, in the backup: %2).")
+                    .arg(details.number(u"returned"), details.number(u"hosts")),
+                tr("If the tokens of the instances are newer than the backup, issue them again.")};
+    case MasterLost:
+        //: %1: path of a host.
+        return {tr("The service has lost its master %1.").arg(details.text(u"master")),
+                tr("Bring that host back, or make another one the master.")};
+    case HostsExpired:
+        return {tr("%1 of %Ln host(s) expired.", nullptr, details.count(u"hosts")).arg(details.number(u"expired")),
+                tr("Restart their programs, or delete the hosts that are gone for good.")};
+    case HostsDisabled:
+        return {tr("%1 of %Ln host(s) out of service.", nullptr, details.count(u"hosts"))
+                    .arg(details.number(u"maintenance")),
+                tr("Put them back in service when they are ready.")};
+    case FloorHolding:
+        //: The floor is the smallest share of a service's hosts that must be alive.
+        return {tr("The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).")
+                    .arg(details.number(u"alive"), details.number(u"held")),
+                tr("Restart their programs, or delete the hosts that are gone for good."), tr("below its floor")};
+    case TokenRefused:
+        //: %1: name of a token.
+        return {tr("%Ln host(s) expired because of refused tokens, such as “%1”.", nullptr, details.count(u"count"))
+                    .arg(details.text(u"client")),
+                tr("Extend or correct these tokens, or give the instances new ones.")};
+    case NameShared:
+        return counted(tr("Host names that several instances use: %1."), tr("Give each instance its own name."));
+    case ReloadFailing:
+        return counted(tr("Instances whose reload keeps failing: %1."), seeLogs);
+    case TemplateFailing:
+        return counted(tr("Instances that cannot render a template: %1."), seeLogs);
+    case FileEdited:
+        return counted(tr("Instances whose file was edited or deleted outside of Nesoi: %1."), seeLogs);
+    case HealthFlapping:
+        return counted(tr("Instances whose health keeps changing: %1."), seeLogs);
+    case InstancesWaiting:
+        return counted(tr("Instances that are waiting for their configuration: %1."), seeLogs);
+    case PolicyDeleted:
+        return {tr("The policy was deleted, so its rules no longer apply."),
+                tr("If this is not intended, undo the deletion.")};
+    case SecretDestroyed:
+        return {tr("Its version of the secret “%1” was destroyed, so no new instance can start.")
+                    .arg(details.text(u"secret")),
+                tr("Roll out another version of the secret.")};
+    case WebHookFailing:
+        return {tr("%Ln delivery attempt(s) to a web-hook failed.", nullptr, details.count(u"attempts")),
+                tr("See its deliveries for the cause, and check the receiver.")};
+    case TokenExpiring:
         //: %1: date and time.
-        return {{(details.hasExpired() ? tr("The certificate expired on %1.") : tr("The certificate expires on %1."))
-                     .arg(details.expiryText()),
-                 tr("Renew the certificate.")}};
-    if (entry.type == StatusType::BackupRestored)
-        return {{tr("The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back."),
-                 tr("Revoke, rotate or destroy them again. Then acknowledge this warning.")}};
-    if (entry.type == StatusType::MixedReleases)
+        return {(details.hasExpired() ? tr("The token expired on %1.") : tr("The token expires on %1."))
+                    .arg(details.expiryText()),
+                tr("Extend or replace the token, or delete it if it is no longer used.")};
+    case VersionRefused:
         return {
-            {tr("The nodes run different releases: %1.").arg(details.text(u"releases")), tr("Finish the upgrade.")}};
-    if (entry.type == StatusType::VoterAbsent)
-        return {{tr("This voter is absent."), tr("Start it, or hand its vote over with nesoi voters set.")}};
-    if (entry.type == StatusType::VotersIncomplete)
-        return {{tr("There are too few voters, or their change is stuck."),
-                 tr("Start the missing nodes, and run nesoi voters set.")}};
-    if (entry.type == StatusType::ClusterOpen)
-        return {{tr("The cluster is open: anyone who can reach a node can read and change everything."),
-                 tr("Give the nodes a cluster key.")}};
-    return std::nullopt;
+            tr("%1 of %Ln instance(s) refused the current version.", nullptr, instances).arg(details.number(u"count")),
+            tr("Correct the configuration, or undo the change."), tr("refused")};
+    case VersionOutdated:
+        return {
+            tr("An outdated version runs on %1 of %Ln instance(s).", nullptr, instances).arg(details.number(u"count")),
+            seeLogs, tr("old version")};
+    case VersionKept:
+        return {tr("A version that the restored backup lacks runs on %1 of %Ln instance(s).", nullptr, instances)
+                    .arg(details.number(u"count")),
+                tr("Roll that configuration out again, because new instances cannot get it.")};
+    case ApplicationDeleted:
+        return {tr("The application was deleted, but is still used by %Ln instance(s).", nullptr, instances),
+                tr("If this is not intended, undo the deletion.")};
+    case PatchIgnored:
+        return {tr("Patches are ignored by %Ln instance(s) with an older nesoi.", nullptr, details.count(u"count")),
+                tr("Upgrade nesoi on these hosts.")};
+    case VersionReverted:
+        return {tr("The last change was reverted, because most instances had refused it."),
+                tr("Fix the cause, and roll the change out again."), tr("reverted")};
+    case RevertBlocked:
+        return {tr("The refused version cannot be reverted automatically."),
+                tr("Correct the configuration, or undo the change.")};
+    case StoredUntested:
+        return {tr("A change was stored untested for some or all instances."), tr("Review the change in the history."),
+                tr("untested")};
+    case ProposalFailed:
+        //: %1: English text that says why.
+        return {tr("A proposed change could not start. %1").arg(details.text(u"detail")),
+                tr("Fix the cause, and roll the change out again."), tr("not started")};
+    case RolloutRunning:
+        return {tr("A rollout is in step %1 of %2.").arg(details.number(u"step"), details.number(u"steps")),
+                tr("Follow its progress, or abort it."), tr("rolling out")};
+    case RolloutWaiting:
+        return {tr("A rollout is waiting for approval (%1 of %2).")
+                    .arg(details.number(u"approved"), details.number(u"approvals")),
+                tr("A person other than its author must review and approve it."), tr("needs approval")};
+    case RolloutRolledBack:
+        return {tr("The rollout was rolled back."), tr("Fix the cause, and roll the change out again."),
+                tr("rolled back")};
+    case EmergencyWrite:
+        return {tr("An emergency write or an urgent rollout bypassed the policy."),
+                tr("Review the change in the history."), tr("emergency")};
+    case NodeDead:
+        return {tr("The node is dead."), tr("Start it again, or remove it from the cluster.")};
+    case NodeLeft:
+        return {tr("The node has left the cluster."), tr("Start it again if it is still needed.")};
+    case NodeSuspect:
+        return {tr("The node has been silent for longer than usual."), checkNetwork};
+    case NodeCutOff:
+        return {tr("The node is cut off from the majority."), checkNetwork};
+    case NodeBehind:
+        return {tr("The node may lack recent changes."), checkNetwork};
+    case NoLeader:
+        return {tr("There is no leader, so web-hooks and rollouts are paused."), checkNetwork};
+    case NodeDiskFailing:
+        return {tr("The node cannot write to its disk."), checkDisk};
+    case NodeFileDamaged:
+        return {tr("The node's data file is damaged."), tr("Read the node's log before you stop it.")};
+    case NodeDiskLow:
+        return {tr("The node's disk is nearly full."), checkDisk};
+    case NodeDiskSlow:
+        return {tr("The node's disk is slow."), tr("Check the disk and what else uses it.")};
+    case BackupOld:
+        return {tr("The last backup has failed or is too old."), checkDisk};
+    case NodeStorageFull:
+        return {tr("The data uses more than 80 % of --max-storage."), tr("Delete data, or raise the limit.")};
+    case NodeClockWrong:
+        return {tr("The node's clock is wrong."), tr("Synchronize the clocks with NTP.")};
+    case SecretsKeyMissing:
+        return {tr("The node lacks a key that secrets are encrypted with."), tr("Give all nodes the same keys.")};
+    case IssuerKeysMissing:
+        return {tr("The node has no keys of a trusted issuer, so sign-ins with its JWTs fail."),
+                tr("See the node's log for the issuer and the cause.")};
+    case CertificateExpiring:
+    case CertificateExpired:
+        //: %1: date and time.
+        return {(details.hasExpired() ? tr("The certificate expired on %1.") : tr("The certificate expires on %1."))
+                    .arg(details.expiryText()),
+                tr("Renew the certificate.")};
+    case BackupRestored:
+        return {tr("The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back."),
+                tr("Revoke, rotate or destroy them again. Then acknowledge this warning.")};
+    case MixedReleases:
+        return {tr("The nodes run different releases: %1.").arg(details.text(u"releases")), tr("Finish the upgrade.")};
+    case VoterAbsent:
+        return {tr("This voter is absent."), tr("Start it, or hand its vote over with nesoi voters set.")};
+    case VotersIncomplete:
+        return {tr("There are too few voters, or their change is stuck."),
+                tr("Start the missing nodes, and run nesoi voters set.")};
+    case ClusterOpen:
+        return {tr("The cluster is open: anyone who can reach a node can read and change everything."),
+                tr("Give the nodes a cluster key.")};
+    }
+    return {};
+}
+
+/// The table of the words for each situation. usual: those of the entry's type.
+StatusTexts::Description StatusTexts::describeSituation(StatusSituation situation, const QJsonObject &object,
+                                                        const Description &usual)
+{
+    using enum StatusSituation;
+    const QString application = object[u"application"].toString();
+    const auto advise = [&usual](const QString &nextStep) { return Description{usual.summary, nextStep, usual.label}; };
+    const auto explain = [&usual](const QString &sentence, const QString &nextStep) {
+        return Description{usual.summary + u' ' + sentence, nextStep, usual.label};
+    };
+    const QString checkDisks = tr("Check the disks and the permissions on these hosts.");
+    switch (situation) {
+    case Usual:
+    case Crashed:
+    case InMaintenance:
+    case NoneReturned:
+    case TokensExpired:
+    case HeldInSite:
+    case HostExpired:
+    case Urgent:
+    case SpareNode:
+    case ChangeStuck:
+    case VotersUnreachable:
+    case Upgraded:
+        return usual;
+    case AfterChange:
+    case CrashedAfterChange:
+        //: %1: path of an application. It was changed just before instances failed.
+        return explain(tr("Just before, %1 was changed.").arg(application),
+                       tr("Review that change, and undo it if it is the cause."));
+    case ApplicationMissing:
+        return advise(tr("Create %1, or correct --app of these instances.").arg(application));
+    case ApplicationGone:
+        return advise(tr("Undo the deletion of %1, or stop these instances.").arg(application));
+    case ApplicationUnusable:
+        return advise(tr("See the logs of these instances to find out why they wait for %1.").arg(application));
+    case ApplicationForbidden:
+    case SecretUnavailable:
+        return advise(tr("Check that the tokens of these instances may read the application and its secrets."));
+    case WriteFailing:
+    case HeldInSiteWriteFailing:
+        return advise(checkDisks);
+    case SecondTrial:
+        return advise(tr("The version had been healthy, so it gets a second trial."));
+    case Held:
+    case HeldWriteFailing:
+        return {tr("The current version failed on the first instances, so it is held back from the others."),
+                situation == Held ? usual.nextStep : checkDisks, usual.label};
+    case CatchingUp:
+    case Returning:
+        return advise(tr("The instances change in turns. If this lasts, see their logs."));
+    case WriteFailed:
+        return advise(tr("Check the disk and the permissions on that host, and roll the change out again."));
+    case Approved:
+        return {tr("A rollout is waiting to start."), tr("Follow its progress, or abort it."), tr("waiting")};
+    case BlockedByRevert:
+        return explain(tr("The refused version is a revert itself."), usual.nextStep);
+    case BlockedByOtherVersion:
+        return explain(tr("Most instances do not run the previous version."), usual.nextStep);
+    case BlockedByChange:
+        return explain(tr("A rollout is running, or a proposal is waiting."), tr("Follow its progress, or abort it."));
+    case BlockedByHistory:
+        return explain(tr("The history does not have the previous version."), usual.nextStep);
+    case BlockedBySecret:
+        return explain(tr("The previous version needs a secret that was destroyed."),
+                       tr("Roll out another version of the secret."));
+    case BlockedBySchema:
+        return explain(tr("The previous version violates the schema."), usual.nextStep);
+    case BlockedByOtherApplication:
+        return explain(tr("Another application was refused with it, and cannot be reverted."), usual.nextStep);
+    case Voter:
+        return advise(tr("Start it, or hand its vote over with nesoi voters set."));
+    case MemoryLow:
+        return {tr("The node uses more than 60 % of its memory."), usual.nextStep};
+    }
+    return {};
 }
 
 QString StatusTexts::state(const AttentionReport &report, const QByteArray &path)

@@ -8,13 +8,11 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include <optional>
-
 namespace nesoi
 {
 
-/// Says in the user's language what GET /status reports. For types and reasons of a later release, it returns the
-/// node's English sentences.
+/// Says in the user's language what GET /status reports. For types, situations and reasons of a later release, it
+/// returns the node's English sentences.
 class StatusTexts
 {
     Q_DECLARE_TR_FUNCTIONS(nesoi::StatusTexts)
@@ -34,14 +32,9 @@ public:
     [[nodiscard]] static QString caveat(const AttentionReport &report);
 
 private:
-    [[nodiscard]] static std::optional<Description> describeService(const AttentionEntry &entry);
-    [[nodiscard]] static std::optional<Description> describeCondition(const AttentionEntry &entry);
-    [[nodiscard]] static std::optional<Description> describeResource(const AttentionEntry &entry);
-    [[nodiscard]] static std::optional<Description> describeInstances(const AttentionEntry &entry);
-    [[nodiscard]] static std::optional<Description> describeChange(const AttentionEntry &entry);
-    [[nodiscard]] static std::optional<Description> describeNodes(const AttentionEntry &entry);
-    [[nodiscard]] static Description describeHealth(const AttentionEntry &entry);
-    [[nodiscard]] static QString obstacleText(const QString &obstacle);
+    [[nodiscard]] static Description describeType(StatusType type, const QJsonObject &object);
+    [[nodiscard]] static Description describeSituation(StatusSituation situation, const QJsonObject &object,
+                                                       const Description &usual);
     [[nodiscard]] static QString gapText(const AttentionReport::Gap &gap);
 };
 

@@ -61,12 +61,16 @@ std::vector<StatusEntry> checkVoters(const ClusterView &view, qint64 now)
         entries.push_back(isKnown ? entryAbout(*voter, StatusType::VoterAbsent)
                                   : StatusEntry{StatusType::VoterAbsent, pathOfMember(id)});
         if (hasSpare)
-            entries.back().details[u"spare"] = QString::fromLatin1(spare->address.toText());
+            entries.back().specify(StatusSituation::SpareNode, u"spare", QString::fromLatin1(spare->address.toText()));
     }
     const VoterList &latest = view.voters.lists().back();
     const bool isStuck = view.voters.isChanging() && std::abs(now / 1000 - qint64(latest.edition)) > maxVoterChangeMs;
     if (isStuck || (view.voters.isDeclared() && latest.ids.size() < VoterList::minSize))
-        entries.push_back({StatusType::VotersIncomplete, "/cluster", {{u"changing"_s, isStuck}}});
+        entries.push_back({StatusType::VotersIncomplete,
+                           "/cluster",
+                           {{u"changing"_s, isStuck}},
+                           0,
+                           isStuck ? StatusSituation::ChangeStuck : StatusSituation::Usual});
     return entries;
 }
 
@@ -88,7 +92,7 @@ std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now)
         if (member.state == MemberState::Left)
             entries.push_back(entryAbout(member, StatusType::NodeLeft));
         if (!member.isLive() && view.voters.contains(member.id))
-            entries.back().details[u"voter"] = true;
+            entries.back().specify(StatusSituation::Voter, u"voter");
         if (!member.isLive())
             continue;
         if (member.state == MemberState::Suspect)
@@ -121,9 +125,9 @@ std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &
     const Writer &writer = parts.writer;
     addIf(view.isCutOff, StatusType::NodeCutOff);
     if (const qint64 voters = std::ssize(view.voters.lists().front().ids); view.isCutOff && voters > 0)
-        entries.back().details[u"voters"] = voters;
+        entries.back().specify(StatusSituation::VotersUnreachable, u"voters", voters);
     if (view.isCutOff && view.hasUnnamedMembers)
-        entries.back().details[u"upgraded"] = true;
+        entries.back().specify(StatusSituation::Upgraded, u"upgraded");
     addIf(std::abs(view.clockOffsetMs) > maxClockErrorMs, StatusType::NodeClockWrong);
     addIf(writer.storageError().has_value(), StatusType::NodeDiskFailing);
     addIf(writer.isDiskSlow(), StatusType::NodeDiskSlow);
@@ -132,7 +136,7 @@ std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &
     addIf(lacksMemory || double(parts.store.size().stored) > maxStorageRatio * double(writer.maxStorage()),
           StatusType::NodeStorageFull);
     if (lacksMemory)
-        entries.back().details[u"memory"] = true;
+        entries.back().specify(StatusSituation::MemoryLow, u"memory");
     addIf(parts.history.isDamaged(), StatusType::NodeFileDamaged);
     addIf(parts.secretKeys.lacksKeys(), StatusType::SecretsKeyMissing);
     addIf(parts.backups != nullptr && areBackupsLate(parts.backups->status(), uptimeMsOf(*self, now)),

@@ -173,14 +173,19 @@ void ResourceChecks::noteRollout(const ResourcePath &path)
         facts.entry = {StatusType::RolloutRunning, application.text(),
                        withAuthor(progress, rollout->client, rollout->reason), facts.startedAt};
     } else if (rollout->state == RolloutState::TakenBack) {
-        const QJsonObject failure = detailsOfFailure(rollout->failure.value_or(RolloutHost()));
+        const RolloutHost failure = rollout->failure.value_or(RolloutHost());
         facts.entry = {StatusType::RolloutRolledBack, application.text(),
-                       withAuthor(failure, rollout->client, rollout->reason), facts.endedAt};
+                       withAuthor(detailsOfFailure(failure), rollout->client, rollout->reason), facts.endedAt};
+        if (failure.cause == HostCause::Expired)
+            facts.entry->situation = StatusSituation::HostExpired;
+        else if (failure.cause == HostCause::Write)
+            facts.entry->situation = StatusSituation::WriteFailed;
     }
     if (rollout->isUrgent) {
         const QJsonObject details{{u"rollout_state"_s, QString::fromLatin1(rolloutStateName(rollout->state))}};
-        facts.bypass = {StatusType::EmergencyWrite, application.text(),
-                        withAuthor(details, rollout->client, rollout->reason), facts.startedAt};
+        facts.bypass
+            = {StatusType::EmergencyWrite, application.text(), withAuthor(details, rollout->client, rollout->reason),
+               facts.startedAt, StatusSituation::Urgent};
     }
     m_rollouts.insert(application, facts);
 }
@@ -205,6 +210,8 @@ void ResourceChecks::noteProposal(const ResourcePath &path)
         const QJsonObject progress{{u"approvals"_s, proposal->approvals}, {u"approved"_s, proposal->approvedBy.size()}};
         entries.push_back({StatusType::RolloutWaiting, path.subject().text(),
                            withAuthor(progress, proposal->client, proposal->reason), proposal->createdAt});
+        if (proposal->approvedBy.size() >= proposal->approvals)
+            entries.back().situation = StatusSituation::Approved;
     }
     m_board.replace(path.text(), entries, m_now);
 }
@@ -363,11 +370,6 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
         hasCome(*next, path);
 
     Entries entries = checkKeptVersions(path);
-    const auto add = [&](StatusType type, qint64 count, QJsonObject details, qint64 since) {
-        details[u"count"] = count;
-        details[u"instances"] = counts.total();
-        entries.push_back({type, path.text(), details, since});
-    };
     if (application.isTombstone() && counts.total() > 0) {
         QJsonObject details
             = withAuthor({{u"instances"_s, counts.total()}}, application.client(), reasonOf(application));
@@ -375,23 +377,20 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             details[u"policy"] = QString::fromLatin1(policy->name);
         entries.push_back({StatusType::ApplicationDeleted, path.text(), details, counts.version});
     }
-    if (counts.refused > 0 || heldWith) {
-        QJsonObject details = describeRefusal(application, refusingHost, counts.workingVersion);
-        if (late.contains(LateState::HeldBack))
-            details[u"held_back"] = late[LateState::HeldBack];
-        if (heldWith)
-            details[u"restart_budget"] = true;
-        else if (suspected == counts.refused && !late.contains(LateState::HeldBack))
-            details[u"suspected"] = true;
-        add(StatusType::VersionRefused, counts.refused, details, counts.version);
-    }
-    QJsonObject outdated{{u"host"_s, QString::fromLatin1(overdueHost)}};
-    if (late.contains(LateState::Waiting))
-        outdated[u"waiting"] = late[LateState::Waiting];
+    if (counts.refused > 0 || heldWith)
+        entries.push_back(describeRefusal(application, refusingHost, counts, late[LateState::HeldBack], suspected));
+    if (overdue == 0)
+        return entries;
+    StatusEntry &outdated = entries.emplace_back(StatusEntry{
+        StatusType::VersionOutdated,
+        path.text(),
+        {{u"count"_s, overdue}, {u"instances"_s, counts.total()}, {u"host"_s, QString::fromLatin1(overdueHost)}},
+        overdueSince});
+    if (const qint64 waiting = late[LateState::Waiting]; waiting > 0)
+        outdated.specify(waiting >= overdue ? StatusSituation::CatchingUp : outdated.situation, u"waiting", waiting);
     if (returning > 0)
-        outdated[u"returning"] = returning;
-    if (overdue > 0)
-        add(StatusType::VersionOutdated, overdue, outdated, overdueSince);
+        outdated.specify(returning >= overdue ? StatusSituation::Returning : outdated.situation, u"returning",
+                         returning);
     return entries;
 }
 
@@ -414,17 +413,31 @@ bool ResourceChecks::areTurnsStuck(const Record &application)
     return hasCome(m_turns[path].at + turnsStuckAfterUs, path);
 }
 
-/// host: empty if all that have refused it have left. working: 0 if the instances run no earlier version.
-QJsonObject ResourceChecks::describeRefusal(const Record &application, const QByteArray &host, qint64 working)
+/// host: empty if all that have refused it have left. heldBack, suspected: numbers of instances.
+StatusEntry ResourceChecks::describeRefusal(const Record &application, const QByteArray &host,
+                                            const InstanceCounts &counts, qint64 heldBack, qint64 suspected)
 {
-    QJsonObject details = working == 0 ? QJsonObject() : m_suspects.blameRefusal(application, working);
+    using enum StatusSituation;
     const RecordPointer record
         = host.isEmpty() ? RecordPointer() : m_store.find(ResourcePath::restore(ResourceKind::Host, host));
     const auto report = record ? HostReport::parse(*record, application.path()) : std::nullopt;
+    const bool isOfWrite = report && report->refusal.cause == HostCause::Write;
+    StatusEntry entry{
+        StatusType::VersionRefused, application.path().text(), {}, counts.version, isOfWrite ? WriteFailing : Usual};
+    if (counts.workingVersion != 0)
+        entry.details = m_suspects.blameRefusal(application, counts.workingVersion);
     const QJsonObject failure = report ? detailsOfFailure(report->refusal) : QJsonObject();
     for (auto field = failure.begin(); field != failure.end(); ++field)
-        details[field.key()] = *field;
-    return details;
+        entry.details[field.key()] = *field;
+    entry.details[u"count"] = counts.refused;
+    entry.details[u"instances"] = counts.total();
+    if (heldBack > 0)
+        entry.specify(isOfWrite ? HeldInSiteWriteFailing : HeldInSite, u"held_back", heldBack);
+    if (counts.isHeld)
+        entry.specify(isOfWrite ? HeldWriteFailing : Held, u"restart_budget");
+    else if (heldBack == 0 && suspected == counts.refused)
+        entry.specify(SecondTrial, u"suspected");
+    return entry;
 }
 
 ResourceChecks::Entries ResourceChecks::checkKeptVersions(const ResourcePath &application) const

@@ -57,7 +57,8 @@ private:
     [[nodiscard]] Entries checkApplication(const ResourcePath &application);
     [[nodiscard]] Entries checkInstances(const Record &application, const RolloutFacts &rollout);
     [[nodiscard]] bool areTurnsStuck(const Record &application);
-    [[nodiscard]] QJsonObject describeRefusal(const Record &application, const QByteArray &host, qint64 working);
+    [[nodiscard]] StatusEntry describeRefusal(const Record &application, const QByteArray &host,
+                                              const InstanceCounts &counts, qint64 heldBack, qint64 suspected);
     [[nodiscard]] Entries checkBypasses(const Record &application, const RolloutFacts &rollout);
     [[nodiscard]] bool isAcknowledged(qint64 moment, const ResourcePath &application) const;
     [[nodiscard]] bool isNews(qint64 moment, const ResourcePath &application);

@@ -113,8 +113,9 @@ ServiceChecks::Entries ServiceChecks::checkDeparture(const ResourcePath &service
     }
     if (counts.total() > 0 || state == InstanceState::Restarting || state == InstanceState::Starting)
         return {};
-    return {{StatusType::ServiceGone, service.text(), change ? m_suspects.blameFailure(*change, false) : QJsonObject(),
-             time}};
+    const QJsonObject blamed = change ? m_suspects.blameFailure(*change, false) : QJsonObject();
+    return {{StatusType::ServiceGone, service.text(), blamed, time,
+             blamed.isEmpty() ? StatusSituation::Usual : StatusSituation::AfterChange}};
 }
 
 ServiceChecks::Entries ServiceChecks::checkHosts(const ResourcePath &service, const ServiceIndex::Counts &counts)
@@ -127,6 +128,8 @@ ServiceChecks::Entries ServiceChecks::checkHosts(const ResourcePath &service, co
     StatusEntry entry{usable == 0 ? StatusType::ServiceDown : StatusType::HostsExpired,
                       service.text(),
                       {{u"hosts"_s, hosts}, {u"expired"_s, expired}, {u"maintenance"_s, maintenance}}};
+    if (usable == 0 && maintenance > 0)
+        entry.situation = StatusSituation::InMaintenance;
     if (m_board.has({entry.type, entry.path})) // It keeps its start, which saves a look at each host.
         return {entry};
     entry.since = m_now;
@@ -178,6 +181,8 @@ ServiceChecks::Entries ServiceChecks::checkAbsences(const ResourcePath &service,
                                   {u"client"_s, QString::fromLatin1(tokenNameOf(first.host->client()))},
                                   {u"refusal"_s, QLatin1StringView(first.tokenRefusal)}};
         entries.push_back({StatusType::TokenRefused, service.text(), details, endOfTtl(*first.host)});
+        if (std::ranges::all_of(troubles, hasExpired))
+            entries.back().situation = StatusSituation::TokensExpired;
     }
     if (counts.inService > 0 && counts.inMaintenance > 0)
         entries.push_back({StatusType::HostsDisabled,
@@ -206,10 +211,12 @@ ServiceChecks::Entries ServiceChecks::checkHealth(const ResourcePath &service, c
     const bool mayBeStarting = !isDown && counts.expired == 0 && unhealthy.size() == std::ssize(troubles);
     if (troubles.empty() || (mayBeStarting && !m_hasCome(since + unhealthyAfterUs, service)))
         return {};
-    QJsonObject details = describeFailures(troubles, isDown);
-    details[u"healthy"] = counts.inService;
-    details[u"instances"] = counts.inService + std::max<qint64>(std::ssize(troubles), counts.held);
-    return {{isDown ? StatusType::ServiceUnhealthy : StatusType::InstancesUnhealthy, service.text(), details, since}};
+    StatusEntry entry{
+        isDown ? StatusType::ServiceUnhealthy : StatusType::InstancesUnhealthy, service.text(), {}, since};
+    describeFailures(entry, troubles, isDown);
+    entry.details[u"healthy"] = counts.inService;
+    entry.details[u"instances"] = counts.inService + std::max<qint64>(std::ssize(troubles), counts.held);
+    return {entry};
 }
 
 bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown, bool isReplaced)
@@ -224,8 +231,8 @@ bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown,
     return !isReplaced || !hasLasted();
 }
 
-/// Returns the most frequent failure, and the latest change that came just before one. troubles: at least one.
-QJsonObject ServiceChecks::describeFailures(const Troubles &troubles, bool isDown)
+/// Names the most frequent failure, and the latest change that came just before one. troubles: at least one.
+void ServiceChecks::describeFailures(StatusEntry &entry, const Troubles &troubles, bool isDown)
 {
     std::map<QStringView, Troubles> byDetail;
     const qint64 excusedUntil = endOfExcusedOutages(troubles);
@@ -241,32 +248,40 @@ QJsonObject ServiceChecks::describeFailures(const Troubles &troubles, bool isDow
     }
     const auto commonest = std::ranges::max_element(byDetail, {}, [](const auto &one) { return one.second.size(); });
     const TroubleIndex::Trouble &example = *commonest->second.front();
-    QJsonObject details = change ? m_suspects.blameFailure(*change, isDown) : QJsonObject();
-    details[u"detail"] = example.outage->detail;
-    details[u"state"] = QString::fromLatin1(QByteArrayView(instanceStateNames.at(size_t(example.outage->state))));
-    details[u"instance"] = QString::fromLatin1(example.instance.path.text());
-    return example.wait && !change ? withWait(details, *example.wait) : details;
+    entry.details = change ? m_suspects.blameFailure(*change, isDown) : QJsonObject();
+    if (example.outage->state == InstanceState::Crashed)
+        entry.situation = entry.details.isEmpty() ? StatusSituation::Crashed : StatusSituation::CrashedAfterChange;
+    else if (!entry.details.isEmpty())
+        entry.situation = StatusSituation::AfterChange;
+    entry.details[u"detail"] = example.outage->detail;
+    entry.details[u"state"] = QString::fromLatin1(QByteArrayView(instanceStateNames.at(size_t(example.outage->state))));
+    entry.details[u"instance"] = QString::fromLatin1(example.instance.path.text());
+    if (example.wait && !change)
+        describeWait(entry, *example.wait);
 }
 
-QJsonObject ServiceChecks::withWait(QJsonObject details, const TroubleIndex::Wait &wait) const
+void ServiceChecks::describeWait(StatusEntry &entry, const TroubleIndex::Wait &wait) const
 {
-    details[u"wait_cause"] = QString::fromLatin1(QByteArrayView(waitCauseNames.at(size_t(wait.cause))));
-    if (!wait.application)
-        return details;
-    details[u"application"] = QString::fromLatin1(wait.application->text());
-    const RecordPointer latest = m_store.findIncludingTombstone(*wait.application);
-    if (latest && latest->isTombstone())
-        details[u"deleted_at"] = QString::fromLatin1(latest->time.toUpdatedAt());
-    const PolicyPointer policy = m_store.policyOf(*wait.application);
-    if (policy && (wait.cause != WaitCause::Missing || policy->forbidsUntested))
-        details[u"policy"] = QString::fromLatin1(policy->name);
-    return details;
+    using enum StatusSituation;
+    entry.specify(Usual, u"wait_cause", QString::fromLatin1(QByteArrayView(waitCauseNames.at(size_t(wait.cause)))));
+    if (wait.application) {
+        entry.specify(wait.cause == WaitCause::Missing ? ApplicationMissing : ApplicationUnusable, u"application",
+                      QString::fromLatin1(wait.application->text()));
+        const RecordPointer latest = m_store.findIncludingTombstone(*wait.application);
+        if (latest && latest->isTombstone())
+            entry.specify(ApplicationGone, u"deleted_at", QString::fromLatin1(latest->time.toUpdatedAt()));
+        const PolicyPointer policy = m_store.policyOf(*wait.application);
+        if (policy && (wait.cause != WaitCause::Missing || policy->forbidsUntested))
+            entry.details[u"policy"] = QString::fromLatin1(policy->name);
+    }
+    if (wait.cause == WaitCause::Forbidden || wait.cause == WaitCause::Secret)
+        entry.situation = wait.cause == WaitCause::Secret ? SecretUnavailable : ApplicationForbidden;
 }
 
 ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &service, const ServiceIndex::Counts &counts,
                                                       const Troubles &troubles)
 {
-    std::map<StatusType, QJsonObject> examples;
+    Entries entries;
     std::map<StatusType, qint64> numbers;
     for (const TroubleIndex::Trouble *trouble : troubles) {
         const Instance &instance = trouble->instance;
@@ -277,18 +292,18 @@ ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &servic
                 continue;
             const StatusType type = parseStatusType(instanceConditionNames.at(size_t(condition))).value();
             if (++numbers[type] == 1)
-                examples[type] = {{u"host"_s, host}, {u"detail"_s, sentence}};
+                entries.push_back({type, service.text(), {{u"host"_s, host}, {u"detail"_s, sentence}}});
         }
-        if (trouble->wait && instance.isAlive() && ++numbers[StatusType::InstancesWaiting] == 1)
-            examples[StatusType::InstancesWaiting] = withWait({{u"instance"_s, host}}, *trouble->wait);
+        if (trouble->wait && instance.isAlive() && ++numbers[StatusType::InstancesWaiting] == 1) {
+            entries.push_back({StatusType::InstancesWaiting, service.text(), {{u"instance"_s, host}}});
+            describeWait(entries.back(), *trouble->wait);
+        }
     }
     const auto isUnlisted = [](const auto *one) { return !one->instance.host && one->outage; };
     const qint64 instances = counts.total() + std::ranges::count_if(troubles, isUnlisted);
-    Entries entries;
-    for (auto &[type, details] : examples) {
-        details[u"count"] = numbers[type];
-        details[u"instances"] = std::max(numbers[type], instances);
-        entries.push_back({type, service.text(), details});
+    for (StatusEntry &entry : entries) {
+        entry.details[u"count"] = numbers[entry.type];
+        entry.details[u"instances"] = std::max(numbers[entry.type], instances);
     }
     return entries;
 }
@@ -329,7 +344,11 @@ ServiceChecks::Entries ServiceChecks::checkReturn(const ResourcePath &service)
         m_returns.remove(service);
         return {};
     }
-    return {{StatusType::HostsMissing, service.text(), {{u"hosts"_s, awaited}, {u"returned"_s, hosts.size()}}, since}};
+    return {{StatusType::HostsMissing,
+             service.text(),
+             {{u"hosts"_s, awaited}, {u"returned"_s, hosts.size()}},
+             since,
+             hosts.isEmpty() ? StatusSituation::NoneReturned : StatusSituation::Usual}};
 }
 
 } // namespace nesoi

@@ -62,8 +62,8 @@ private:
     [[nodiscard]] Entries checkHealth(const ResourcePath &service, const ServiceIndex::Counts &counts,
                                       Troubles troubles);
     [[nodiscard]] bool isFailing(const TroubleIndex::Trouble &trouble, bool isDown, bool isReplaced);
-    [[nodiscard]] QJsonObject describeFailures(const Troubles &troubles, bool isDown);
-    [[nodiscard]] QJsonObject withWait(QJsonObject details, const TroubleIndex::Wait &wait) const;
+    void describeFailures(StatusEntry &entry, const Troubles &troubles, bool isDown);
+    void describeWait(StatusEntry &entry, const TroubleIndex::Wait &wait) const;
     [[nodiscard]] Entries checkConditions(const ResourcePath &service, const ServiceIndex::Counts &counts,
                                           const Troubles &troubles);
 

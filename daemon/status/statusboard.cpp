@@ -20,6 +20,7 @@ StatusBoard::Row printStatusRow(StatusEntry entry)
         row.related = entry.details.take(path).toString().toLatin1();
         for (const QStringView key : itsFields)
             entry.details.remove(key);
+        entry.situation = traitsOf(entry.situation).withoutRelated.value_or(entry.situation);
         row.textWithoutRelated = entry.print();
     };
     // No entry has more than one of these.

@@ -3,20 +3,18 @@
 
 #include "status/statusentry.h"
 
-#include "common/api/instances/instancestate.h"
 #include "common/text/versionname.h"
 #include "common/values/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "resource/resourcepath.h"
-#include "rollout/leader/revertwatch.h"
+#include "resource/statussituation.h"
 #include "rollout/records/recordmembers.h"
 
 #include <QJsonDocument>
 #include <QVariant>
 
 #include <algorithm>
-#include <tuple>
-#include <utility>
+#include <variant>
 
 using namespace Qt::StringLiterals;
 
@@ -32,19 +30,27 @@ constexpr const char *unhealthyAdvice
 constexpr const char *absentVoterAdvice
     = "Start the voter, or check the network: it counts for the majority. If it is gone or has a new data file, an "
       "administrator must run nesoi voters set. That needs a majority, and takes all live nodes unless you name some.";
-constexpr const char *goodVersionAdvice = "Store a good version with nesoi rollout {path} FILE.";
+constexpr const char *afterChangeSummary = "{usual} Just before, {application} was changed.";
+constexpr const char *heldSummary
+    = "The current version has failed on its canaries, so it is held back from {held_back} of {instances} instances.";
+constexpr const char *heldInSiteSummary = "The current version was refused by {count} of {instances} instances, so it "
+                                          "is held back from {held_back} more in the same site.";
+constexpr const char *writeAdvice = "See nesoi instances {path}. Check the disks and the permissions on these hosts. "
+                                    "The instances keep trying to write the file.";
+constexpr const char *asUsual = "{usual}";
 
-/// In these sentences, {path} is the path, {name} its last segment, and any other word in braces a detail.
-/// {emergency} and {rollout} are the options that a protected application needs.
+/// In these sentences, {usual} is the sentence of the entry's type, {path} the path, {name} its last segment, and any
+/// other word in braces a detail. {emergency} and {rollout} are the options that a protected application needs.
+/// {way_back} leads to a version that works.
 struct StatusWording {
-    StatusType type;
+    std::variant<StatusType, StatusSituation> key;
     const char *summary;
     const char *nextStep;
 };
 
-/// In the order of StatusType.
 constexpr auto statusTable = [] {
     using enum StatusType;
+    using enum StatusSituation;
     return std::to_array<StatusWording>({
         {ServiceUnhealthy, unhealthySummary, unhealthyAdvice},
         {ServiceDown, "The service has no usable host: {expired} expired, {maintenance} out of service.",
@@ -86,8 +92,7 @@ constexpr auto statusTable = [] {
         {FileEdited, "A file was edited or deleted on {count} of {instances} instances.",
          "See nesoi instances {path}. Store the edit in Nesoi, or restart nesoi run there to get the file back."},
         {HealthFlapping, "{count} of {instances} instances keep failing and coming back.", unhealthyAdvice},
-        {InstancesWaiting, "Instances are listed, but still wait for an application: {count}.",
-         "See nesoi instances {path}, which names the application and the cause."},
+        {InstancesWaiting, "Instances are listed, but still wait for an application: {count}.", unhealthyAdvice},
         {ServiceGone, "The last host of the service has gone.",
          "If this is not intended, read the logs of its instances."},
         {MasterLost, "The service has no master, because {master} has expired or is out of service.",
@@ -97,9 +102,9 @@ constexpr auto statusTable = [] {
         {PatchIgnored, "Instances with an older nesoi ignore their patches or their spelling: {count}, such as {host}.",
          "Upgrade nesoi on these hosts, or stop the instances."},
         {VersionRefused, "The current version was refused by {count} of {instances} instances.",
-         "Fix it, return to a good version from nesoi history {path}, or try again with nesoi rollout {path} FILE "
-         "--retry."},
-        {RevertBlocked, "The refused version cannot be reverted.", goodVersionAdvice},
+         "{way_back}, or try again with nesoi rollout {path} FILE --retry."},
+        {RevertBlocked, "The refused version cannot be reverted.",
+         "Store a good version with nesoi rollout {path} FILE."},
         {VersionReverted, "The last change was reverted, because most instances had refused it.",
          "See nesoi history {path} --diff. Revert your own files and run nesoi acknowledge {path}, or roll the change "
          "out again if the cause lay elsewhere."},
@@ -162,143 +167,101 @@ constexpr auto statusTable = [] {
          "Start it again, unless you have removed it for good."},
         {ClusterOpen, "Anyone who can reach this node may read and change all data.",
          "Give all nodes a --cluster-key-file."},
+
+        {Usual, asUsual, asUsual},
+        {Crashed, asUsual,
+         "See nesoi instances {path}. Read the logs of these instances and nesoi history /app, and start them again. "
+         "If one is gone for good, run nesoi delete {instance}/health."},
+        {AfterChange, afterChangeSummary,
+         "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
+         "{working_name}{emergency}."},
+        {CrashedAfterChange, afterChangeSummary,
+         "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
+         "{working_name}{emergency}, and start the instances again."},
+        {ApplicationMissing, asUsual,
+         "Create the application with nesoi put {application}/config FILE{emergency}, or correct --app of these "
+         "instances."},
+        {ApplicationGone, asUsual,
+         "Bring the application back with nesoi undo {application}{emergency}, or stop these instances."},
+        {ApplicationUnusable, asUsual,
+         "Read the logs of these instances, and store a good version with nesoi put {application}/config "
+         "FILE{emergency}."},
+        {ApplicationForbidden, asUsual,
+         "See nesoi instances {path}. An administrator must let their tokens read the application, with nesoi token "
+         "set."},
+        {SecretUnavailable, asUsual,
+         "Unless nesoi status /app shows a destroyed secret, an administrator must let their tokens read its secrets, "
+         "with nesoi token set. If they may, their logs have the cause."},
+        {InMaintenance, asUsual,
+         "See nesoi instances {path}. Put its hosts back into service with nesoi enable {path}."},
+        {NoneReturned,
+         "None of {hosts} hosts has returned since the cluster was restored from a backup. If the service has a floor, "
+         "load balancers keep their last hosts for one hour.",
+         asUsual},
+        {TokensExpired, "{count} of {hosts} hosts have expired because their tokens have expired, such as {client}.",
+         asUsual},
+        {WriteFailing, asUsual, writeAdvice},
+        {SecondTrial, asUsual,
+         "The version had been healthy, so it gets a second trial automatically. Follow it with nesoi instances "
+         "{path}."},
+        {Held, heldSummary, asUsual},
+        {HeldWriteFailing, heldSummary, writeAdvice},
+        {HeldInSite, heldInSiteSummary, asUsual},
+        {HeldInSiteWriteFailing, heldInSiteSummary, writeAdvice},
+        {CatchingUp, asUsual,
+         "They catch up in turns, after a rollout with waves or under a restart budget. If this lasts, read their "
+         "logs."},
+        {Returning, asUsual,
+         "See nesoi instances {path}. A rollback goes in batches, and waits up to its timeout for each instance that "
+         "is down. If this lasts longer, read their logs."},
+        {HostExpired, asUsual,
+         "See nesoi rollouts {path}. Check that host and its network. If the change is not the cause, roll it out "
+         "again, or run nesoi acknowledge {path}."},
+        {WriteFailed, asUsual,
+         "See nesoi rollouts {path}. Check the disk and the permissions on that host, or stop its instance. Then roll "
+         "the change out again, or run nesoi acknowledge {path}."},
+        {Urgent, "An urgent rollout has bypassed the policy.",
+         "Review it with nesoi rollout {path}, and run nesoi acknowledge {path}."},
+        {Approved, asUsual,
+         "It waits for its metric, its instances or a rollback. Follow it with nesoi rollout {path}."},
+        {BlockedByRevert, "The refused version is not reverted, because it is a revert itself.", asUsual},
+        {BlockedByOtherVersion,
+         "The refused version is not reverted, because most instances do not run the one before it.", asUsual},
+        {BlockedByChange, "The refused version is not reverted while a rollout runs or a proposal waits.",
+         "Let that change finish, or end it with nesoi rollout {path} --abort."},
+        {BlockedByHistory, "The refused version is not reverted, because the history lacks the one before it.",
+         asUsual},
+        {BlockedBySecret, "The refused version is not reverted, because the one before it pins a destroyed secret.",
+         "Store the working value again with nesoi secret rotate."},
+        {BlockedBySchema, "The refused version is not reverted, because the one before it violates the schema.",
+         "Return with nesoi undo {path} --rollout, or change the schema."},
+        {BlockedByOtherApplication,
+         "The refused version is not reverted, because another application that was refused with it cannot be.",
+         "Find that application with nesoi status /app, and return both with nesoi undo."},
+        {Voter, asUsual, absentVoterAdvice},
+        {SpareNode, "The voter {name} is absent, while the node {spare} runs without a vote.", asUsual},
+        {ChangeStuck, "A change of the voters is stuck, so the majority needs both the old and the new ones.",
+         "Start the missing voters, and repair their disks. If that is impossible, an administrator must make sure "
+         "that they stay off, and run nesoi voters set --force."},
+        {VotersUnreachable, asUsual,
+         "Check the voters, the network and the cluster key. If most voters are lost for good, an administrator must "
+         "make sure that they stay off, and run nesoi voters set --force."},
+        {Upgraded, asUsual, // Compat(0.1.0): It has no ids.
+         "It has met no node since its upgrade: check the other nodes and the network. If they are all gone for good, "
+         "an administrator must run nesoi voters unset --force on this node."},
+        {MemoryLow, "The node {address} uses more than 60% of its memory, and refuses new data from 70% on.",
+         "Delete resources, or give all nodes more memory."},
     });
 }();
-static_assert(statusTable.size() == statusTypeCount);
-static_assert(std::ranges::is_sorted(statusTable, {}, &StatusWording::type));
 
-/// The summary and the next step for each RevertObstacle.
-constexpr auto obstacleSentences = std::to_array<std::pair<const char *, const char *>>({
-    {"The refused version is not reverted, because it is a revert itself.", goodVersionAdvice},
-    {"The refused version is not reverted, because most instances do not run the one before it.", goodVersionAdvice},
-    {"The refused version is not reverted while a rollout runs or a proposal waits.",
-     "Let that change finish, or end it with nesoi rollout {path} --abort."},
-    {"The refused version is not reverted, because the history lacks the one before it.", goodVersionAdvice},
-    {"The refused version is not reverted, because the one before it pins a destroyed secret.",
-     "Store the working value again with nesoi secret rotate."},
-    {"The refused version is not reverted, because the one before it violates the schema.",
-     "Return with nesoi undo {path} --rollout, or change the schema."},
-    {"The refused version is not reverted, because another application that was refused with it cannot be.",
-     "Find that application with nesoi status /app, and return both with nesoi undo."},
-});
-static_assert(obstacleSentences.size() == revertObstacleNames.size());
-
-/// Returns the next step for instances that wait for an application.
-const char *adviceForWait(WaitCause cause, const QJsonObject &details)
+/// Returns a row without sentences if the table lacks the key. tst_statuswording finds that.
+StatusWording wordingOf(std::variant<StatusType, StatusSituation> key)
 {
-    if (cause == WaitCause::Forbidden)
-        return "See nesoi instances {path}. An administrator must let their tokens read the application, with nesoi "
-               "token set.";
-    if (cause == WaitCause::Secret)
-        return "Unless nesoi status /app shows a destroyed secret, an administrator must let their tokens read its "
-               "secrets, with nesoi token set. If they may, their logs have the cause.";
-    if (!details.contains(u"application"))
-        return unhealthyAdvice;
-    if (details.contains(u"deleted_at"))
-        return "Bring the application back with nesoi undo {application}{emergency}, or stop these instances.";
-    return cause == WaitCause::Missing ? "Create the application with nesoi put {application}/config FILE{emergency}, "
-                                         "or correct --app of these instances."
-                                       : "Read the logs of these instances, and store a good version with nesoi put "
-                                         "{application}/config FILE{emergency}.";
+    const auto *row = std::ranges::find(statusTable, key, &StatusWording::key);
+    return row == statusTable.end() ? StatusWording{key, "", ""} : *row;
 }
 
-/// Words an entry that blames a change.
-void leadToWorkingVersion(StatusWording &wording, const QJsonObject &details)
-{
-    if (wording.type == StatusType::VersionRefused) {
-        wording.nextStep = "See nesoi instances {path} --diff. Return to the version that works with nesoi undo {path} "
-                           "{working_name}{rollout}, or try again with nesoi rollout {path} FILE --retry.";
-        return;
-    }
-    wording.summary = wording.type == StatusType::ServiceGone
-        ? "The last host of the service has gone. Just before, {application} was changed."
-        : "{healthy} of {instances} healthy: {detail}. Just before, {application} was changed.";
-    wording.nextStep = details[u"state"] == "crashed"_L1
-        ? "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
-          "{working_name}{emergency}, and start the instances again."
-        : "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
-          "{working_name}{emergency}.";
-}
-
-/// Returns the row of an entry, with other sentences if its details call for them.
-StatusWording wordingOf(const StatusEntry &entry)
-{
-    StatusWording traits = statusTable.at(size_t(entry.type));
-    const auto count = [&](QStringView key) { return entry.details[key].toInteger(); };
-    if (entry.type == StatusType::ServiceDown && count(u"maintenance") > 0)
-        traits.nextStep = "See nesoi instances {path}. Put its hosts back into service with nesoi enable {path}.";
-    if (entry.type == StatusType::HostsMissing && count(u"returned") == 0)
-        traits.summary = "None of {hosts} hosts has returned since the cluster was restored from a backup. If the "
-                         "service has a floor, load balancers keep their last hosts for one hour.";
-    if (entry.type == StatusType::NodeCutOff && count(u"voters") > 0)
-        traits.nextStep = "Check the voters, the network and the cluster key. If most voters are lost for good, an "
-                          "administrator must make sure that they stay off, and run nesoi voters set --force.";
-    if (entry.type == StatusType::NodeCutOff && entry.details.contains(u"upgraded")) // Compat(0.1.0): It has no ids.
-        traits.nextStep
-            = "It has met no node since its upgrade: check the other nodes and the network. If they are all "
-              "gone for good, an administrator must run nesoi voters unset --force on this node.";
-    if (entry.type == StatusType::NodeStorageFull && entry.details.contains(u"memory")) {
-        traits.summary = "The node {address} uses more than 60% of its memory, and refuses new data from 70% on.";
-        traits.nextStep = "Delete resources, or give all nodes more memory.";
-    }
-    if (entry.details.contains(u"voter"))
-        traits.nextStep = absentVoterAdvice;
-    if (entry.type == StatusType::VoterAbsent && entry.details.contains(u"spare"))
-        traits.summary = "The voter {name} is absent, while the node {spare} runs without a vote.";
-    if (entry.type == StatusType::VotersIncomplete && entry.details[u"changing"].toBool()) {
-        traits.summary = "A change of the voters is stuck, so the majority needs both the old and the new ones.";
-        traits.nextStep = "Start the missing voters, and repair their disks. If that is impossible, an administrator "
-                          "must make sure that they stay off, and run nesoi voters set --force.";
-    }
-    if (entry.details.contains(u"rollout_state")) {
-        traits.summary = "An urgent rollout has bypassed the policy.";
-        traits.nextStep = "Review it with nesoi rollout {path}, and run nesoi acknowledge {path}.";
-    }
-    if (entry.type == StatusType::RolloutRolledBack && entry.details[u"cause"] == "expired"_L1)
-        traits.nextStep = "See nesoi rollouts {path}. Check that host and its network. If the change is not the cause, "
-                          "roll it out again, or run nesoi acknowledge {path}.";
-    if (entry.type == StatusType::RolloutWaiting && count(u"approved") >= count(u"approvals"))
-        traits.nextStep = "It waits for its metric, its instances or a rollback. Follow it with nesoi rollout {path}.";
-    if (entry.type == StatusType::VersionRefused && count(u"held_back") > 0)
-        traits.summary = "The current version was refused by {count} of {instances} instances, so it is held back from "
-                         "{held_back} more in the same site.";
-    if (entry.type == StatusType::VersionRefused && entry.details.contains(u"restart_budget"))
-        traits.summary = "The current version has failed on its canaries, so it is held back from {held_back} of "
-                         "{instances} instances.";
-    if (entry.type == StatusType::VersionOutdated && count(u"waiting") >= count(u"count"))
-        traits.nextStep = "They catch up in turns, after a rollout with waves or under a restart budget. If this "
-                          "lasts, read their logs.";
-    if (entry.type == StatusType::VersionOutdated && count(u"returning") >= count(u"count"))
-        traits.nextStep = "See nesoi instances {path}. A rollback goes in batches, and waits up to its timeout for "
-                          "each instance that is down. If this lasts longer, read their logs.";
-    if (entry.type == StatusType::TokenRefused && count(u"expired") == count(u"count"))
-        traits.summary = "{count} of {hosts} hosts have expired because their tokens have expired, such as {client}.";
-    for (size_t i = 0; entry.type == StatusType::RevertBlocked && i < obstacleSentences.size(); ++i) {
-        if (entry.details[u"obstacle"] == QLatin1StringView(revertObstacleNames.at(i)))
-            std::tie(traits.summary, traits.nextStep) = obstacleSentences.at(i);
-    }
-    if (entry.details[u"state"] == "crashed"_L1)
-        traits.nextStep = "See nesoi instances {path}. Read the logs of these instances and nesoi history /app, and "
-                          "start them again. If one "
-                          "is gone for good, run nesoi delete {instance}/health.";
-    if (const auto cause
-        = parseEnumName<WaitCause>(waitCauseNames, entry.details[u"wait_cause"].toString().toStdString()))
-        traits.nextStep = adviceForWait(*cause, entry.details);
-    if (entry.details.contains(u"working_version"))
-        leadToWorkingVersion(traits, entry.details);
-    if (entry.type == StatusType::RolloutRolledBack && entry.details[u"cause"] == "write"_L1)
-        traits.nextStep = "See nesoi rollouts {path}. Check the disk and the permissions on that host, or stop its "
-                          "instance. Then roll the change out again, or run nesoi acknowledge {path}.";
-    if (entry.type == StatusType::VersionRefused && entry.details[u"cause"] == "write"_L1)
-        traits.nextStep = "See nesoi instances {path}. Check the disks and the permissions on these hosts. The "
-                          "instances keep trying to write the file.";
-    if (entry.type == StatusType::VersionRefused && entry.details.contains(u"suspected"))
-        traits.nextStep = "The version had been healthy, so it gets a second trial automatically. Follow it with nesoi "
-                          "instances {path}.";
-    return traits;
-}
-
-QString fillSentence(const char *sentence, const StatusEntry &entry)
+QString fillSentence(const char *sentence, const char *usual, const StatusEntry &entry)
 {
     QJsonObject values = entry.details;
     values[u"path"] = QString::fromLatin1(entry.path);
@@ -309,7 +272,12 @@ QString fillSentence(const char *sentence, const StatusEntry &entry)
         values[u"emergency"] = u" --emergency --reason TEXT"_s;
         values[u"rollout"] = u" --rollout"_s;
     }
-    QStringList parts = QString::fromLatin1(sentence).replace(u'}', u'{').split(u'{');
+    const auto wayBack = values.contains(u"working_name")
+        ? "See nesoi instances {path} --diff. Return to the version that works with nesoi undo {path} {working_name}{rollout}"_L1
+        : "Fix it, return to a good version from nesoi history {path}"_L1;
+    QString text = QString::fromLatin1(sentence);
+    text.replace(QLatin1StringView(asUsual), QLatin1StringView(usual)).replace("{way_back}"_L1, wayBack);
+    QStringList parts = text.replace(u'}', u'{').split(u'{');
     for (qsizetype i = 1; i < parts.size(); i += 2)
         parts[i] = values.value(parts[i]).toVariant().toString();
     return parts.join(QString());
@@ -317,9 +285,16 @@ QString fillSentence(const char *sentence, const StatusEntry &entry)
 
 } // namespace
 
+void StatusEntry::specify(StatusSituation found, QStringView detail, const QJsonValue &value)
+{
+    situation = found;
+    details[detail] = value;
+}
+
 QJsonObject StatusEntry::toJson() const
 {
     return {{u"type"_s, QLatin1StringView(traitsOf(type).name)},
+            {u"situation"_s, QString::fromLatin1(QByteArrayView(traitsOf(situation).name))},
             {u"path"_s, QString::fromLatin1(path)},
             {u"details"_s, details},
             {u"since"_s, QString::fromLatin1(momentText(since))}};
@@ -332,20 +307,22 @@ std::optional<StatusEntry> StatusEntry::parse(const QJsonObject &object)
     if (!type || !ResourcePath::fromRecordText(path))
         return std::nullopt;
     return StatusEntry{*type, path, object[u"details"].toObject(),
-                       parseMoment(object[u"since"].toString().toLatin1()).value_or(0)};
+                       parseMoment(object[u"since"].toString().toLatin1()).value_or(0),
+                       situationOfEntry(object).value_or(StatusSituation::Usual)};
 }
 
 QByteArray StatusEntry::print() const
 {
-    const StatusWording traits = wordingOf(*this);
+    const StatusWording usual = wordingOf(type);
+    const StatusWording wording = wordingOf(situation);
     QJsonObject object = toJson();
     object[u"severity"] = QLatin1StringView(statusSeverityNames.at(size_t(traitsOf(type).severity)));
-    QString summary = fillSentence(traits.summary, *this);
+    QString summary = fillSentence(wording.summary, usual.summary, *this);
     if (type == StatusType::VersionRefused && details.contains(u"changed_at")
         && details[u"changed_at"] != object[u"since"])
-        summary += fillSentence(" It builds on the refused change of {changed_at} UTC.", *this);
+        summary += fillSentence(" It builds on the refused change of {changed_at} UTC.", "", *this);
     object[u"summary"] = summary;
-    QString nextStep = fillSentence(traits.nextStep, *this);
+    QString nextStep = fillSentence(wording.nextStep, usual.nextStep, *this);
     if (nextStep.contains(u" --emergency ") && details.contains(u"policy"))
         nextStep += u" Only administrators and those that the policy %1 names may use --emergency."_s.arg(
             details[u"policy"].toString());

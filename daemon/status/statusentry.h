@@ -20,6 +20,10 @@ struct StatusEntry {
     QByteArray path;
     QJsonObject details{};
     qint64 since = 0; ///< In microseconds since 1970; 0: since this node has noticed it.
+    StatusSituation situation = StatusSituation::Usual;
+
+    /// Names the situation, and adds the detail that goes with it.
+    void specify(StatusSituation found, QStringView detail, const QJsonValue &value = true);
 
     /// Returns the form in which nodes exchange it.
     [[nodiscard]] QJsonObject toJson() const;

@@ -5,6 +5,7 @@
 
 #include "clocks.h"
 #include "gossip/gossipservice.h"
+#include "resource/statussituation.h"
 
 #include <QEventLoop>
 #include <QTimer>
@@ -153,9 +154,13 @@ void StatusService::report(PeerClient &client)
     std::vector<StatusEntry> entries = m_ownEntries;
     entries.insert(entries.end(), m_hookEntries.begin(), m_hookEntries.end());
     for (const auto &[application, obstacle] : m_setup.rollouts.blockedReverts()) {
-        const QJsonObject details{{u"obstacle"_s, QLatin1StringView(revertObstacleNames.at(size_t(obstacle)))}};
+        const char *name = revertObstacleNames.at(size_t(obstacle));
         if (m_setup.own.store.find(application->path()) == application)
-            entries.push_back({StatusType::RevertBlocked, application->path().text(), details});
+            entries.push_back({StatusType::RevertBlocked,
+                               application->path().text(),
+                               {{u"obstacle"_s, QLatin1StringView(name)}},
+                               0,
+                               situationOfObstacle(name).value()});
     }
     m_reports.exchange(*view, entries, client);
 }

@@ -87,6 +87,8 @@ class OverviewPageTest : public QObject
 
 private Q_SLOTS:
     void everyDocumentedTypeHasAText();
+    void everySituationHasAText();
+    void aFileThatCannotBeWrittenIsBlamedOnTheDisk();
     void onlyWritersAcknowledgeWarnings();
     void revertLeadsToTheRefusedChange();
     void linksClearOldFilters();
@@ -120,6 +122,30 @@ void OverviewPageTest::everyDocumentedTypeHasAText()
     for (size_t type = 0; type < statusTypeCount; ++type)
         QVERIFY2(!StatusTexts::describe({.type = StatusType(type)}).nextStep.isEmpty(),
                  traitsOf(StatusType(type)).name);
+}
+
+void OverviewPageTest::everySituationHasAText()
+{
+    QFile manual(QStringLiteral(NESOI_RELEASE_FILES "/../../../docs/reference/status.md"));
+    QVERIFY(manual.open(QIODevice::ReadOnly));
+    const QByteArray text = manual.readAll();
+    for (size_t number = 0; number < statusSituationCount; ++number) {
+        const QByteArray name = QByteArrayView(traitsOf(StatusSituation(number)).name).toByteArray();
+        const auto words
+            = StatusTexts::describe({.type = StatusType::VersionRefused, .situation = StatusSituation(number)});
+        QVERIFY2(!words.summary.isEmpty() && !words.nextStep.isEmpty(), name.constData());
+        QVERIFY2(name.startsWith("blocked-by-") || text.contains(QByteArray('`' + name + '`')), name.constData());
+    }
+}
+
+void OverviewPageTest::aFileThatCannotBeWrittenIsBlamedOnTheDisk()
+{
+    using enum StatusSituation;
+    for (const StatusSituation situation : {WriteFailing, HeldWriteFailing, HeldInSiteWriteFailing, WriteFailed}) {
+        const StatusType type = situation == WriteFailed ? StatusType::RolloutRolledBack : StatusType::VersionRefused;
+        const QString advice = StatusTexts::describe({.type = type, .situation = situation}).nextStep;
+        QVERIFY2(advice.startsWith(u"Check the disk"_s) && advice.contains(u"permissions"_s), qPrintable(advice));
+    }
 }
 
 void OverviewPageTest::onlyWritersAcknowledgeWarnings()
@@ -416,6 +442,11 @@ void OverviewPageTest::laterReleasesSpeakForThemselves()
     QVERIFY(report && report->entries.first().isProblem());
     QCOMPARE(StatusTexts::state(*report, "/app/a"), u"It burns."_s);
     QCOMPARE(StatusTexts::state(*report, "/app/b"), u"The status is incomplete. Fog."_s);
+
+    const auto other = parseAttentionReport(R"({"complete": true, "entries": [{"type": "version-refused",
+        "situation": "eclipse", "path": "/app/a", "summary": "It is dark."}]})");
+    QVERIFY(other.has_value());
+    QCOMPARE(StatusTexts::state(*other, "/app/a"), u"It is dark."_s);
 }
 
 void OverviewPageTest::expiryIsShownInLocalTime()

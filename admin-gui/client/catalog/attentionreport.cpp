@@ -5,6 +5,7 @@
 
 #include "client/transport/timeparser.h"
 #include "resource/resourcepath.h"
+#include "resource/statussituation.h"
 
 #include <QHash>
 #include <QJsonArray>
@@ -23,6 +24,7 @@ namespace
 AttentionEntry parseAttentionEntry(const QJsonObject &object)
 {
     AttentionEntry entry{.type = parseStatusType(object["type"_L1].toString().toStdString()),
+                         .situation = situationOfEntry(object),
                          .path = object["path"_L1].toString().toLatin1(),
                          .since = parseTime(object["since"_L1].toString().toLatin1()).value_or(0),
                          .summary = object["summary"_L1].toString(),

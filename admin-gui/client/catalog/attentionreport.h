@@ -23,6 +23,7 @@ struct AttentionEntry {
 
     Severity severity = Severity::Warning;
     std::optional<StatusType> type{}; ///< Nothing for a type of a later release, and for a rejection.
+    std::optional<StatusSituation> situation = StatusSituation::Usual; ///< Nothing for one of a later release.
     QByteArray path{};
     qint64 since = 0; ///< Microseconds since 1970. 0: not known.
     QString summary{}; ///< In English, like nextStep.

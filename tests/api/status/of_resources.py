@@ -165,6 +165,13 @@ class Applications(ResourceTest):
         self.register(self.node, "/srv/shop/web1", self.base, refused=refusal(self.change(), cause="write"))
         self.assertIn("disk", self.await_status("version-refused")["version-refused"]["next_step"])
 
+    def test_the_situation_tells_no_more_than_the_details(self):
+        self.register(self.node, "/srv/shop/web1", self.base, refused=refusal(self.change(), cause="write"))
+        self.assertEqual(self.await_status("version-refused")["version-refused"]["situation"], "write-failing")
+        (entry,) = self.ask("auditor", 200, "GET", "/status").json()["entries"]
+        self.assertEqual(entry["situation"], "usual")
+        self.assertNotIn("disk", entry["next_step"])
+
     def test_an_abort_needs_no_attention(self):
         self.start(self.node)
         self.await_status("rollout-running")

@@ -75,6 +75,51 @@ constexpr auto statusTypes = [] {
 static_assert(statusTypes.size() == statusTypeCount);
 static_assert(std::ranges::is_sorted(statusTypes, {}, &StatusTraits::severity));
 
+/// In the order of StatusSituation.
+constexpr auto statusSituations = [] {
+    using enum StatusSituation;
+    return std::to_array<SituationTraits>({
+        {"usual"},
+        {"crashed"},
+        {"after-change", Usual},
+        {"crashed-after-change", Crashed},
+        {"application-missing", Usual},
+        {"application-gone", Usual},
+        {"application-unusable", Usual},
+        {"application-forbidden"},
+        {"secret-unavailable"},
+        {"in-maintenance"},
+        {"none-returned"},
+        {"tokens-expired"},
+        {"write-failing", Usual},
+        {"second-trial"},
+        {"held"},
+        {"held-write-failing", Held},
+        {"held-in-site"},
+        {"held-in-site-write-failing", HeldInSite},
+        {"catching-up"},
+        {"returning"},
+        {"host-expired", Usual},
+        {"write-failed", Usual},
+        {"urgent"},
+        {"approved"},
+        {"blocked-by-revert"},
+        {"blocked-by-other-version"},
+        {"blocked-by-change"},
+        {"blocked-by-history"},
+        {"blocked-by-secret"},
+        {"blocked-by-schema"},
+        {"blocked-by-other-application"},
+        {"voter"},
+        {"spare-node"},
+        {"change-stuck"},
+        {"voters-unreachable"},
+        {"upgraded"},
+        {"memory-low"},
+    });
+}();
+static_assert(statusSituations.size() == statusSituationCount);
+
 } // namespace
 
 const StatusTraits &traitsOf(StatusType type)
@@ -86,6 +131,18 @@ std::optional<StatusType> parseStatusType(std::string_view name)
 {
     const auto *row = std::ranges::find_if(statusTypes, [name](const StatusTraits &one) { return one.name == name; });
     return row == statusTypes.end() ? std::nullopt : std::optional(StatusType(row - statusTypes.begin()));
+}
+
+const SituationTraits &traitsOf(StatusSituation situation)
+{
+    return statusSituations.at(static_cast<std::size_t>(situation));
+}
+
+std::optional<StatusSituation> parseStatusSituation(std::string_view name)
+{
+    const auto *row = std::ranges::find(statusSituations, name, &SituationTraits::name);
+    return row == statusSituations.end() ? std::nullopt
+                                         : std::optional(StatusSituation(row - statusSituations.begin()));
 }
 
 bool isAcknowledgeable(std::optional<StatusType> type)

@@ -74,14 +74,68 @@ enum class StatusType : std::uint8_t {
 };
 inline constexpr std::size_t statusTypeCount = static_cast<std::size_t>(StatusType::ClusterOpen) + 1;
 
+/// Tells the entries of one type apart if they need other words or other advice. The check that finds an entry names
+/// it, and docs/reference/status.md describes each one.
+enum class StatusSituation : std::uint8_t {
+    Usual,
+    // For a service:
+    Crashed,
+    AfterChange,
+    CrashedAfterChange,
+    ApplicationMissing,
+    ApplicationGone,
+    ApplicationUnusable,
+    ApplicationForbidden,
+    SecretUnavailable,
+    InMaintenance,
+    NoneReturned,
+    TokensExpired,
+    // For an application:
+    WriteFailing,
+    SecondTrial,
+    Held,
+    HeldWriteFailing,
+    HeldInSite,
+    HeldInSiteWriteFailing,
+    CatchingUp,
+    Returning,
+    HostExpired,
+    WriteFailed,
+    Urgent,
+    Approved,
+    BlockedByRevert,
+    BlockedByOtherVersion,
+    BlockedByChange,
+    BlockedByHistory,
+    BlockedBySecret,
+    BlockedBySchema,
+    BlockedByOtherApplication,
+    // For the nodes:
+    Voter,
+    SpareNode,
+    ChangeStuck,
+    VotersUnreachable,
+    Upgraded,
+    MemoryLow,
+};
+inline constexpr std::size_t statusSituationCount = static_cast<std::size_t>(StatusSituation::MemoryLow) + 1;
+
 struct StatusTraits {
     const char *name;
     StatusSeverity severity;
 };
 
+struct SituationTraits {
+    std::string_view name;
+    /// What a client gets instead if it may not read the host or the application that the details name.
+    std::optional<StatusSituation> withoutRelated{};
+};
+
 [[nodiscard]] const StatusTraits &traitsOf(StatusType type);
-/// Returns nothing for a type of a later release.
+[[nodiscard]] const SituationTraits &traitsOf(StatusSituation situation);
+/// These return nothing for a name of a later release.
 [[nodiscard]] std::optional<StatusType> parseStatusType(std::string_view name);
+[[nodiscard]] std::optional<StatusSituation> parseStatusSituation(std::string_view name);
 [[nodiscard]] bool isAcknowledgeable(std::optional<StatusType> type);
 
 } // namespace nesoi
