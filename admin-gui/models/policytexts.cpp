@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "models/policytexts.h"
-#include "rollout/requests/lostprotection.h"
 
 #include <QLocale>
 
@@ -23,44 +22,49 @@ QString clientsText(const QByteArrayList &clients)
 
 QStringList PolicyTexts::rulesBeyond(const Policy &policy, const Policy &other)
 {
-    using enum PolicyRule;
+    QByteArrayList lost;
+    for (const PolicyField &field : policyFields()) {
+        if (field.findLoss(policy, other))
+            lost << field.name;
+    }
+    const bool changesBypasses = lost.removeOne("emergency") || lost.contains("covers");
     QStringList rules;
-    const auto add = [&rules, lost = findLostRules(policy, other)](PolicyRule rule, const QString &text) {
-        if (lost.contains(rule) && !rules.contains(text))
+    const auto add = [&rules, &lost](const char *field, const QString &text) {
+        if (lost.removeOne(field))
             rules << text;
     };
-    const auto limit = [&add](PolicyRule rule, std::optional<InstanceShare> share, const QString &text) {
-        add(rule, text.arg(QString::fromStdString(share.value_or(InstanceShare()).toText())));
+    const auto limit = [&add](const char *field, std::optional<InstanceShare> share, const QString &text) {
+        add(field, text.arg(QString::fromStdString(share.value_or(InstanceShare()).toText())));
     };
-    add(Rollouts, tr("Each change needs a rollout."));
-    add(Approvals, tr("Each change needs %Ln approval(s).", nullptr, policy.approvals));
+    add("covers", tr("Each change needs a rollout."));
+    add("approvals", tr("Each change needs %Ln approval(s).", nullptr, policy.approvals));
     //: %1: names of tokens or people.
-    add(Approvers, tr("Only %1 may approve.").arg(clientsText(policy.approvers)));
-    add(Bake, tr("The bake time is at least %L1 s.").arg(double(policy.minBake) / 1e6));
+    add("approvers", tr("Only %1 may approve.").arg(clientsText(policy.approvers)));
+    add("min_bake", tr("The bake time is at least %L1 s.").arg(double(policy.minBake) / 1e6));
     //: Here and in the next two texts, %1 is a number of instances or a percentage.
-    limit(FirstStep, policy.maxFirstStep, tr("The first step is limited to %1."));
-    limit(Unavailable, policy.maxUnavailable, tr("Unavailable instances are limited to %1."));
-    limit(Tolerate, policy.maxTolerate, tr("Tolerated failures are limited to %1."));
+    limit("max_first_step", policy.maxFirstStep, tr("The first step is limited to %1."));
+    limit("max_unavailable", policy.maxUnavailable, tr("Unavailable instances are limited to %1."));
+    limit("max_tolerate", policy.maxTolerate, tr("Tolerated failures are limited to %1."));
     const QByteArray groups = policy.waveSteps.isEmpty() ? QByteArray() : QByteArray(" (" + policy.waveSteps + ')');
-    add(Waves,
+    add("waves",
         //: %1: labels of sites, such as "eu,us".
         tr("Rollouts have the waves %1.").arg(QString::fromUtf8(QByteArray(policy.waves + groups))));
     const MetricGate metric = policy.metric.value_or(MetricGate());
-    for (const PolicyRule rule : {Metric, MetricQuery, MetricLimit})
-        add(rule,
-            tr("The metric “%1” must not exceed %2.")
-                .arg(QString::fromUtf8(metric.name), QLocale().toString(metric.limit)));
-    add(Untested, tr("Untested changes are forbidden."));
-    add(AutoRevert, tr("A version that most instances refuse is reverted."));
+    add("metric",
+        tr("The metric “%1” must not exceed %2.")
+            .arg(QString::fromUtf8(metric.name), QLocale().toString(metric.limit)));
+    add("forbid_untested", tr("Untested changes are forbidden."));
+    add("auto_revert", tr("A version that most instances refuse is reverted."));
     //: The floor is the share of a service's hosts that discovery keeps listing, even if they have expired.
-    add(Floor, tr("The floor is %1 percent.").arg(policy.floor));
+    add("floor", tr("The floor is %1 percent.").arg(policy.floor));
     //: %1: a number of instances or a percentage.
-    limit(RestartBudget, policy.restartBudget, tr("The restart budget is %1."));
-    for (const PolicyRule rule : {Rollouts, Emergency})
-        add(rule,
-            policy.emergency.isEmpty()
-                ? tr("Only administrators may bypass the policy.")
-                : tr("Only administrators and %1 may bypass the policy.").arg(clientsText(policy.emergency)));
+    limit("restart_budget", policy.restartBudget, tr("The restart budget is %1."));
+    for (const QByteArray &field : std::as_const(lost)) // It has no sentence above.
+        rules << QString::fromLatin1(field);
+    if (changesBypasses)
+        rules << (policy.emergency.isEmpty()
+                      ? tr("Only administrators may bypass the policy.")
+                      : tr("Only administrators and %1 may bypass the policy.").arg(clientsText(policy.emergency)));
     return rules;
 }
 

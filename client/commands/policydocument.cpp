@@ -55,11 +55,10 @@ Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArgument
         applyProductionPreset(policy);
     changeField(policy, "floor", arguments.floor, jsonString);
     changeField(policy, "restart_budget", arguments.restartBudget, jsonString);
-    changeField(policy, "approvals", arguments.approvals, parseResponse);
-    changeField(policy, "min_bake", arguments.minBake, parseResponse);
-    changeField(policy, "max_first_step", arguments.maxFirstStep, jsonString);
-    changeField(policy, "max_unavailable", arguments.maxUnavailable, jsonString);
-    changeField(policy, "max_tolerate", arguments.maxTolerate, jsonString);
+    for (const auto &[key, text] : arguments.numbers)
+        changeField(policy, key.c_str(), text, parseResponse);
+    for (const auto &[key, text] : arguments.strings)
+        changeField(policy, key.c_str(), text, jsonString);
     changeField(policy, "waves", arguments.waves, jsonString);
     changeField(policy, "wave_steps", arguments.waves == "" ? arguments.waves : arguments.waveSteps, jsonString);
     if (arguments.forbidsUntested || arguments.allowsUntested)

@@ -5,6 +5,7 @@
 
 #include "base/document.h"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,11 +20,6 @@ struct PolicyArguments {
     std::optional<std::string> covers;
     std::optional<std::string> floor;
     std::optional<std::string> restartBudget;
-    std::optional<std::string> approvals;
-    std::optional<std::string> minBake;
-    std::optional<std::string> maxFirstStep;
-    std::optional<std::string> maxUnavailable;
-    std::optional<std::string> maxTolerate;
     std::optional<std::string> waves;
     std::optional<std::string> waveSteps;
     std::optional<std::string> metric;
@@ -35,6 +31,9 @@ struct PolicyArguments {
     bool endsAutomaticReverts = false;
     std::vector<std::string> approvers;
     std::vector<std::string> emergencyClients;
+    // The options that only set a field, by its name:
+    std::map<std::string, std::optional<std::string>> numbers;
+    std::map<std::string, std::optional<std::string>> strings;
 };
 
 /// Returns a policy with the changes that the options name. policy: null for a new one.

@@ -10,7 +10,9 @@
 
 #include <QByteArrayList>
 
+#include <functional>
 #include <optional>
+#include <span>
 
 namespace nesoi
 {
@@ -44,6 +46,26 @@ struct Policy {
     [[nodiscard]] static std::optional<Policy> parse(QByteArrayView text);
 };
 
+/// All that the programs need to know of a field of a policy, except how to obey it.
+struct PolicyField {
+    enum class Scope : quint8 { All, Applications, Services };
+    using Parse = std::function<std::optional<Problem>(const JsonMember &, Policy &)>;
+    /// Returns nothing unless `after` is weaker in this field. Otherwise, it returns a clause for the warning, which is
+    /// empty if another field says it all. A default Policy stands for none.
+    using FindLoss = std::function<std::optional<QByteArray>(const Policy &before, const Policy &after)>;
+
+    QByteArray name;
+    Parse parse;
+    Scope scope;
+    int level; ///< Clients can write it only if all members have this level. 0: It is as old as policies.
+    FindLoss findLoss;
+};
+
+[[nodiscard]] std::span<const PolicyField> policyFields();
+[[nodiscard]] const PolicyField *findPolicyField(QByteArrayView name); ///< Returns null for an unknown name.
+
+/// Returns those of the clients that a list does not name.
+[[nodiscard]] QByteArrayList clientsBeyond(QByteArrayList clients, const QByteArrayList &list);
 /// Returns whether `approvers` or `emergency` names a Record::client, or its token.
 [[nodiscard]] bool namesClient(const QByteArrayList &list, QByteArrayView client, const Person &person);
 /// Returns a space and a sentence for a refusal, if a list would name the client but for its unproven name.

@@ -30,4 +30,12 @@ private:
     qint64 m_count = 0;
 };
 
+[[nodiscard]] inline QByteArray firstFewOf(const QByteArrayList &all)
+{
+    SomeNames<5> names;
+    for (const QByteArray &name : all)
+        names.add(name);
+    return names.toText();
+}
+
 } // namespace nesoi

@@ -6,6 +6,7 @@
 #include "common/api/presets/policypreset.h"
 #include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
+#include "resource/policy.h"
 #include "shell/look/controls.h"
 
 #include <QCheckBox>
@@ -101,7 +102,7 @@ void PolicyForm::showFittingFields()
 {
     const bool coversServices = m_lines.first().input->text().trimmed().startsWith("/srv"_L1);
     for (const Line &line : m_lines.sliced(1)) {
-        const bool isForServices = line.member == "floor" || line.member == "restart_budget";
+        const bool isForServices = findPolicyField(line.member)->scope == PolicyField::Scope::Services;
         line.field->setVisible(isForServices == coversServices || !member(line.member).isNull());
     }
 }

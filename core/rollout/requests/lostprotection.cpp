@@ -30,14 +30,6 @@ NamedTexts textsAfter(const Store &store, const ResourcePath &collection, NamedT
     return changes;
 }
 
-QByteArray firstFewOf(const QByteArrayList &all)
-{
-    SomeNames<5> names;
-    for (const QByteArray &name : all)
-        names.add(name);
-    return names.toText();
-}
-
 // ---- Policies
 
 bool isPrefixOfScope(QByteArrayView covers, QByteArrayView scope, qsizetype longerThan)
@@ -74,47 +66,15 @@ QByteArrayList onlyReaders(const Store &store, const QByteArray &scope, QByteArr
 
 QByteArrayList listWeakerRules(const Store &store, const Policy &before, const Policy &after)
 {
-    using enum PolicyRule;
     QByteArrayList losses;
-    const auto note = [&losses, lost = findLostRules(before, after)](PolicyRule rule, const QByteArray &text) {
-        if (lost.contains(rule))
-            losses.append(text);
-    };
-    const auto minimum = [&note](PolicyRule rule, const char *falls, double from, double to, const char *unit) {
-        note(rule,
-             QByteArray(falls) + " from " + QByteArray::number(from) + unit + " to " + QByteArray::number(to) + unit);
-    };
-    const auto limit = [&note](PolicyRule rule, const std::string &what, const auto &from, const auto &to) {
-        if (from)
-            note(rule,
-                 toByteArray("the limit for " + what + " changes from " + from->toText() + " to "
-                             + (to ? to->toText() : "none")));
-    };
-    note(Rollouts, "every writer may change it without a rollout");
-    minimum(Approvals, "approvals fall", before.approvals, after.approvals, "");
-    minimum(Bake, "the minimum bake time falls", double(before.minBake) / 1e6, double(after.minBake) / 1e6, " s");
-    minimum(Floor, "the floor falls", before.floor, after.floor, "%");
-    limit(RestartBudget, "simultaneous restarts", before.restartBudget, after.restartBudget);
-    limit(FirstStep, "the first step", before.maxFirstStep, after.maxFirstStep);
-    limit(Unavailable, "unavailable instances", before.maxUnavailable, after.maxUnavailable);
-    limit(Tolerate, "tolerated failures", before.maxTolerate, after.maxTolerate);
-    note(Waves,
-         after.waves.isEmpty() ? "rollouts no longer need waves" : "rollouts have other waves, which may be larger");
-    note(Metric, "the metric is no longer checked");
-    note(MetricQuery, "the metric has another query, which may be weaker");
-    if (after.metric)
-        note(MetricLimit, "the limit of the metric rises to " + QByteArray::number(after.metric->limit));
-    note(Untested, "untested changes are allowed");
-    note(AutoRevert, "refused versions are no longer reverted");
-    if (!after.approvers.isEmpty())
-        note(Approvers, firstFewOf(clientsBeyond(after.approvers, before.approvers)) + " may approve");
-    else if (!after.covers.isEmpty())
-        note(Approvers, "every writer may approve, not only " + firstFewOf(before.approvers));
+    for (const PolicyField &field : policyFields()) {
+        if (const QByteArray loss = field.findLoss(before, after).value_or(QByteArray()); !loss.isEmpty())
+            losses.append(loss);
+    }
     if (before.approvers.isEmpty() && before.approvals > 0) { // So far, every writer may approve.
         if (const QByteArrayList readers = onlyReaders(store, after.covers, after.approvers); !readers.isEmpty())
             losses.append(firstFewOf(readers) + " may approve");
     }
-    note(Emergency, firstFewOf(clientsBeyond(after.emergency, before.emergency)) + " may write in an emergency");
     return losses;
 }
 
@@ -237,46 +197,6 @@ QByteArrayList describeTokenChange(const Store &store, const QByteArray &name, c
 }
 
 } // namespace
-
-QByteArrayList clientsBeyond(QByteArrayList clients, const QByteArrayList &list)
-{
-    clients.removeIf(
-        [&list](const QByteArray &client) { return list.contains(client) || namesClient(list, client, {}); });
-    return clients;
-}
-
-std::set<PolicyRule> findLostRules(const Policy &before, const Policy &after)
-{
-    using enum PolicyRule;
-    std::set<PolicyRule> lost;
-    const auto note = [&lost](PolicyRule rule, bool isLost) {
-        if (isLost)
-            lost.insert(rule);
-    };
-    const auto isWider = [](std::optional<InstanceShare> from, std::optional<InstanceShare> to) {
-        // Whether a count or a percentage is stricter depends on the number of instances.
-        return from && (!to || to->number > from->number || (to->isPercentage != from->isPercentage && to->number > 0));
-    };
-    note(Rollouts, after.covers.isEmpty() && !before.coversServices());
-    note(Approvals, after.approvals < before.approvals);
-    note(Approvers,
-         !before.approvers.isEmpty()
-             && (after.approvers.isEmpty() || !clientsBeyond(after.approvers, before.approvers).isEmpty()));
-    note(Bake, after.minBake < before.minBake);
-    note(Floor, after.floor < before.floor);
-    note(RestartBudget, isWider(before.restartBudget, after.restartBudget));
-    note(FirstStep, isWider(before.maxFirstStep, after.maxFirstStep));
-    note(Unavailable, isWider(before.maxUnavailable, after.maxUnavailable));
-    note(Tolerate, isWider(before.maxTolerate, after.maxTolerate));
-    note(Waves, !before.waves.isEmpty() && (before.waves != after.waves || before.waveSteps != after.waveSteps));
-    note(Metric, before.metric && !after.metric);
-    note(MetricQuery, before.metric && after.metric && before.metric->query != after.metric->query);
-    note(MetricLimit, before.metric && after.metric && before.metric->limit < after.metric->limit);
-    note(Untested, before.forbidsUntested && !after.forbidsUntested);
-    note(AutoRevert, before.autoRevert && !after.autoRevert);
-    note(Emergency, !clientsBeyond(after.emergency, before.emergency).isEmpty());
-    return lost;
-}
 
 bool ProtectionChanges::add(const WriteRequest &write)
 {

@@ -3,39 +3,13 @@
 
 #pragma once
 
-#include "resource/policy.h"
 #include "store/store.h"
 #include "store/writerequest.h"
 
 #include <map>
-#include <set>
 
 namespace nesoi
 {
-
-enum class PolicyRule : quint8 {
-    Rollouts,
-    Approvals,
-    Approvers,
-    Bake,
-    Floor,
-    RestartBudget,
-    FirstStep,
-    Unavailable,
-    Tolerate,
-    Waves,
-    Metric,
-    MetricQuery,
-    MetricLimit,
-    Untested,
-    AutoRevert,
-    Emergency
-};
-
-/// Returns the rules of a policy that another one does not guarantee. A default Policy stands for none.
-[[nodiscard]] std::set<PolicyRule> findLostRules(const Policy &before, const Policy &after);
-/// Returns those of the clients that a list does not name.
-[[nodiscard]] QByteArrayList clientsBeyond(QByteArrayList clients, const QByteArrayList &list);
 
 /// Writes of policies and tokens that are not stored yet. It describes what they weaken together
 /// (docs/reference/policies.md#lost-protection).

@@ -7,6 +7,7 @@
 #include "gossip/level.h"
 #include "instances/crashloop.h"
 #include "live/serviceindex.h"
+#include "resource/policy.h"
 #include "resource/statusrecords.h"
 #include "rest/writes/pinning.h"
 #include "store/batch.h"
@@ -103,14 +104,13 @@ std::optional<Problem> checkStateOfInstance(PendingWrite &write)
 
 std::optional<Problem> checkLevelOfPolicy(PendingWrite &write)
 {
-    if (write.stores(ResourceKind::Policy) && !topLevelMember(write.request.document.text, "restart_budget").isNull())
-        return checkLevel(write.node.gossip.view()->members, instanceStateLevel, "A policy with `restart_budget`");
-    for (const char *rule : {"floor", "forbid_untested", "auto_revert", "waves"}) {
-        if (write.stores(ResourceKind::Policy) && !topLevelMember(write.request.document.text, rule).isNull())
-            return checkLevel(write.node.gossip.view()->members, safeguardLevel,
-                              QByteArray("A policy with `").append(rule).append('`'));
-    }
-    return std::nullopt;
+    if (!write.stores(ResourceKind::Policy))
+        return std::nullopt;
+    const PolicyField &newest = *std::ranges::max_element(policyFields(), {}, [&write](const PolicyField &field) {
+        return topLevelMember(write.request.document.text, field.name).isNull() ? 0 : field.level;
+    });
+    return checkLevel(write.node.gossip.view()->members, newest.level,
+                      QByteArray("A policy with `" + newest.name + '`'));
 }
 
 std::optional<Problem> checkApprovalsOfPolicy(PendingWrite &write)
