@@ -26,6 +26,7 @@ public:
     /// A keep-alive goes without its body.
     bool add(const RecordPointer &record);
 
+    [[nodiscard]] WireFormat format() const { return m_message.header.format; }
     [[nodiscard]] bool isEmpty() const { return m_full.empty() && m_size == m_baseSize; }
     [[nodiscard]] size_t records() const { return m_records; } ///< Added so far.
 

@@ -56,7 +56,7 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     // process. These details make it continue with a higher generation.
     if (const MemberDetails &known = sender->details; head.kind == MessageKind::Syn && known.revision != 0
         && known.generation == head.generation && known.startedAtMs != head.startedAtMs)
-        sendDetails(from, known);
+        sendDetails(from, known, head.format);
     for (const RosterEntry &dead : message.dead) {
         if (dead.id != self.id)
             members.addDead(dead, now);
@@ -102,7 +102,7 @@ std::pair<KnownMember *, bool> GossipNode::Private::noteSender(const NetworkAddr
         sender->inContactAt = now;
     }
     if (isHeard == false && sender->state == MemberState::Dead)
-        sendProbe(from); // If a partition has ended, the response shows it.
+        sendProbe(from, head.format); // If a partition has ended, the response shows it.
     sender->heardAt = now;
     if (head.isResponse())
         sender->respondedAt = now;
@@ -121,7 +121,7 @@ void GossipNode::Private::noteSeedOwner(const NetworkAddress &address, NodeId ow
 void GossipNode::Private::respondToSelf(const NetworkAddress &from, const Message &message)
 {
     if (message.header.kind == MessageKind::Syn)
-        return sendDetails(from, own);
+        return sendDetails(from, own, message.header.format);
     const auto details = std::ranges::find(message.details, self.id, &MemberDetails::id);
     if (details == message.details.end())
         return;
@@ -138,14 +138,14 @@ void GossipNode::Private::breakTie(const NetworkAddress &reachedAt, const Member
         ++own.startedAtMs;
         changeDetails();
     } else {
-        sendDetails(reachedAt, own);
+        sendDetails(reachedAt, own, WireFormat::V2); // Compat(0.1.0): It is no member, so its level is not known.
     }
     noteDuplicate(reachedAt, other.startedAtMs, {other.generation, other.revision});
 }
 
-void GossipNode::Private::sendDetails(const NetworkAddress &to, const MemberDetails &details)
+void GossipNode::Private::sendDetails(const NetworkAddress &to, const MemberDetails &details, WireFormat format)
 {
-    send(to, encode({.header = header(MessageKind::Push), .details = {details}}, cluster));
+    send(to, encode({.header = header(MessageKind::Push, format), .details = {details}}, cluster));
 }
 
 /// Handles a datagram with this node's id from another process. It may be a late one of its own former process, or come
@@ -154,7 +154,7 @@ void GossipNode::Private::respondToDuplicate(const NetworkAddress &from, const M
 {
     noteDuplicate(from, head.startedAtMs, {head.generation, head.heartbeat});
     if (head.kind == MessageKind::Syn)
-        send(from, encode({.header = header(MessageKind::Push)}, cluster));
+        send(from, encode({.header = header(MessageKind::Push, head.format)}, cluster));
 }
 
 /// Records a sign of another process with the same id. The process that was started later must take another id.

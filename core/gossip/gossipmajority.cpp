@@ -369,7 +369,7 @@ void GossipNode::advanceHorizon(MonotonicMs now)
     std::ranges::stable_partition(peers, [this](NodeId peer) { return d->voters.contains(peer); });
     peers.resize(std::min(peers.size(), maxConfirmingProbes));
     for (const NodeId peer : peers)
-        d->sendProbe(d->members.find(peer)->address);
+        d->sendProbe(d->members.find(peer)->address, d->formatFor(peer));
     d->nextConfirming = now + std::max<MonotonicMs>(minConfirmingPause, std::ssize(peers) * pausePerProbe);
 }
 

@@ -139,13 +139,11 @@ void GossipNode::leave(MonotonicMs now)
     d->setTime(now);
     d->own.left = true;
     d->changeDetails();
-    DatagramPacker packer({.header = d->header(MessageKind::Push)}, d->cluster, d->settings.mtu, 1);
-    packer.add(d->own);
     std::vector<NodeId> told = d->randomPeers(maxGoodByes);
     // A member may only seem dead. If it is not told, it counts this node for its majority.
     told.insert(told.end(), d->members.lost().begin(), d->members.lost().end());
     told.resize(std::min(told.size(), maxGoodByes));
-    d->send(told, packer);
+    d->push(told, 1, [this](DatagramPacker &packer) { packer.add(d->own); });
     d->hasLeft = true;
 }
 
@@ -375,13 +373,13 @@ void GossipNode::Private::sendProbes()
 {
     for (const KnownMember *member : members.takeDueProbes(now, maxProbes)) {
         if (member->canBeReached())
-            sendProbe(member->address);
+            sendProbe(member->address, formatFor(member->id));
     }
 }
 
-void GossipNode::Private::sendProbe(const NetworkAddress &to)
+void GossipNode::Private::sendProbe(const NetworkAddress &to, WireFormat format)
 {
-    send(to, encode({.header = header(MessageKind::Syn)}, cluster));
+    send(to, encode({.header = header(MessageKind::Syn, format)}, cluster));
 }
 
 void GossipNode::Private::vote()
@@ -447,29 +445,35 @@ void GossipNode::Private::pushDetails()
 {
     if (detailsToPush.empty())
         return;
-    DatagramPacker packer({.header = header(MessageKind::Push)}, cluster, settings.mtu, maxDetailsDatagrams);
+    std::vector<MemberDetails> changed;
     for (const auto &[id, teller] : detailsToPush) {
         const KnownMember *member = members.find(id);
         if (id == self.id)
-            packer.add(own);
+            changed.push_back(own);
         else if (member && member->details.revision != 0)
-            packer.add(member->details);
+            changed.push_back(member->details);
     }
     const bool isUrgent = detailsToPush.contains(self.id);
     const NodeId teller = detailsToPush.size() == 1 ? detailsToPush.begin()->second : NodeId();
     detailsToPush.clear();
-    if (!packer.isEmpty())
-        send(isUrgent ? randomPeers(urgentFanout) : pushTargets(teller), packer);
+    if (changed.empty())
+        return;
+    push(isUrgent ? randomPeers(urgentFanout) : pushTargets(teller), maxDetailsDatagrams, [&](DatagramPacker &packer) {
+        for (const MemberDetails &details : changed)
+            packer.add(details);
+    });
 }
 
 /// Sends the members that this node has found dead to other members, so that all nodes agree soon.
 void GossipNode::Private::pushDeaths()
 {
-    DatagramPacker packer({.header = header(MessageKind::Push)}, cluster, settings.mtu, 1);
-    for (const NodeId id : members.takeDied())
-        packer.add(entryOf(*members.find(id)));
-    if (!packer.isEmpty())
-        send(randomPeers(urgentFanout), packer);
+    const auto died = members.takeDied();
+    if (died.empty())
+        return;
+    push(randomPeers(urgentFanout), 1, [&](DatagramPacker &packer) {
+        for (const NodeId id : died)
+            packer.add(entryOf(*members.find(id)));
+    });
 }
 
 /// Returns live members in a random order.
@@ -539,8 +543,6 @@ DigestEntry GossipNode::Private::ownEntry() const
             .compared = comparedHeartbeat ? heartbeat - *comparedHeartbeat + 1 : 0};
 }
 
-/// Compat(0.1.0): Datagrams that are only about members have format 2, which all members speak. Later releases send
-/// it to each other, too. So nodes must read format 2 as long as a supported release sends it.
 MessageHeader GossipNode::Private::header(MessageKind kind, WireFormat format) const
 {
     const bool isResponse = kind == MessageKind::Ack || kind == MessageKind::Ack2;
@@ -562,13 +564,24 @@ void GossipNode::Private::send(const NetworkAddress &to, const QByteArray &datag
     outgoing.push_back({to, datagram});
 }
 
-void GossipNode::Private::send(const std::vector<NodeId> &to, DatagramPacker &packer)
+/// Sends members the items that `fill` adds, unless there are none.
+/// Compat(0.1.0): The members are grouped by format, and `fill` is called for each group.
+void GossipNode::Private::push(std::vector<NodeId> to, size_t maxDatagrams,
+                               const std::function<void(DatagramPacker &)> &fill, bool isSentToAll)
 {
-    statistics.recordsSent += packer.records() * to.size();
-    const std::vector<QByteArray> datagrams = packer.take();
-    for (const NodeId peer : to) {
-        for (const QByteArray &datagram : datagrams)
-            send(members.find(peer)->address, datagram);
+    while (!to.empty()) {
+        const WireFormat format = formatFor(to.front());
+        const auto rest = std::ranges::partition(to, [&](NodeId peer) { return formatFor(peer) == format; });
+        DatagramPacker packer({.header = header(MessageKind::Push, format), .isSentToAll = isSentToAll}, cluster,
+                              settings.mtu, maxDatagrams);
+        fill(packer);
+        const std::vector<QByteArray> datagrams = packer.isEmpty() ? std::vector<QByteArray>() : packer.take();
+        for (const NodeId peer : std::span(to.begin(), rest.begin())) {
+            statistics.recordsSent += packer.records();
+            for (const QByteArray &datagram : datagrams)
+                send(members.find(peer)->address, datagram);
+        }
+        to.erase(to.begin(), rest.begin());
     }
 }
 

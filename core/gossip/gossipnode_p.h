@@ -13,6 +13,7 @@
 #include "gossip/message.h"
 
 #include <array>
+#include <functional>
 #include <limits>
 #include <map>
 #include <set>
@@ -40,7 +41,7 @@ struct GossipNode::Private {
     [[nodiscard]] bool isSeedKnown(const NetworkAddress &seed) const;
     [[nodiscard]] bool areSeedsKnown() const;
     void sendProbes();
-    void sendProbe(const NetworkAddress &to);
+    void sendProbe(const NetworkAddress &to, WireFormat format);
     void vote();
     [[nodiscard]] bool mayVote(const std::vector<Candidate> &candidates) const;
     void changeDetails();
@@ -61,7 +62,7 @@ struct GossipNode::Private {
     void noteSeedOwner(const NetworkAddress &address, NodeId owner);
     void respondToSelf(const NetworkAddress &from, const Message &message);
     void breakTie(const NetworkAddress &reachedAt, const MemberDetails &other);
-    void sendDetails(const NetworkAddress &to, const MemberDetails &details);
+    void sendDetails(const NetworkAddress &to, const MemberDetails &details, WireFormat format);
     void respondToDuplicate(const NetworkAddress &from, const MessageHeader &header);
     void noteDuplicate(const NetworkAddress &address, quint64 startedAtMs, std::pair<quint64, quint64> progress);
     void updateDetails(const Message &message);
@@ -136,9 +137,10 @@ struct GossipNode::Private {
     [[nodiscard]] std::vector<DigestEntry> digest(const IdRange &range) const;
     [[nodiscard]] DigestEntry entryOf(const KnownMember &member) const;
     [[nodiscard]] DigestEntry ownEntry() const;
-    [[nodiscard]] MessageHeader header(MessageKind kind, WireFormat format = WireFormat::V2) const;
+    [[nodiscard]] MessageHeader header(MessageKind kind, WireFormat format) const;
     void send(const NetworkAddress &to, const QByteArray &datagram);
-    void send(const std::vector<NodeId> &to, DatagramPacker &packer);
+    void push(std::vector<NodeId> to, size_t maxDatagrams, const std::function<void(DatagramPacker &)> &fill,
+              bool isSentToAll = false);
     [[nodiscard]] std::vector<NodeId> randomPeers(size_t max);
     [[nodiscard]] size_t randomBelow(size_t bound) { return static_cast<size_t>(random() % bound); }
     void shuffle(std::vector<NodeId> &ids);

@@ -91,32 +91,25 @@ bool GossipNode::Private::needsNoRelay(std::span<const RecordPointer> what, cons
         && std::ranges::all_of(what, canWait);
 }
 
-/// Sends records to members.
-/// Compat(0.1.0): The members are grouped by format, and each group gets what its format carries.
+/// Sends records to members. Each of them gets what its format carries.
 void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what, bool isSentToAll)
 {
+    if (what.empty())
+        return;
     // Heartbeats pile up during a short stall. A busy node may answer a comparison too late for them.
     const auto heartbeats = std::ranges::count_if(what, [](const RecordPointer &one) { return one->isRefresh(); });
-    const size_t maxDatagrams = maxPushDatagrams + static_cast<size_t>(heartbeats);
-    while (!to.empty() && !what.empty()) {
-        const WireFormat format = formatFor(to.front());
-        const auto rest = std::ranges::partition(to, [&](NodeId peer) { return formatFor(peer) == format; });
-        std::vector<NodeId> others(rest.begin(), rest.end());
-        to.erase(rest.begin(), rest.end());
-        DatagramPacker packer({.header = header(MessageKind::Push, format), .isSentToAll = isSentToAll}, cluster,
-                              settings.mtu, maxDatagrams);
+    const auto fill = [what](DatagramPacker &packer) {
         for (const RecordPointer &record : what) {
-            // The level of the member may merely be unknown yet, and without the fields it would end an overlap, or
-            // let latecomers restart together.
-            if (format == WireFormat::V2 && (!previousSecretsOf(*record).empty() || hasLatecomerRules(*record)))
+            // Compat(0.1.0): The level of the member may merely be unknown yet, and without the fields it would end an
+            // overlap, or let latecomers restart together.
+            if (packer.format() == WireFormat::V2
+                && (!previousSecretsOf(*record).empty() || hasLatecomerRules(*record)))
                 continue;
             if (!packer.add(record))
                 break;
         }
-        if (!packer.isEmpty())
-            send(to, packer);
-        to = std::move(others);
-    }
+    };
+    push(std::move(to), maxPushDatagrams + static_cast<size_t>(heartbeats), fill, isSentToAll);
 }
 
 /// Returns the members to push to: the live members before and after this one in the order of ids, so that all are

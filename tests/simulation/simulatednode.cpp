@@ -643,8 +643,12 @@ void SimulatedNode::send(const OutgoingDatagram &datagram)
     if (datagram.bytes.size() > m_world.gossip.mtu)
         m_world.writeChecker.violated(name() + " sent a datagram of " + QByteArray::number(datagram.bytes.size())
                                       + " bytes");
-    if (const int to = SimulatedNetwork::nodeAt(datagram.to); to >= 0)
-        m_world.network.send(m_number, to, datagram.bytes);
+    const int to = SimulatedNetwork::nodeAt(datagram.to);
+    if (to < 0)
+        return;
+    if (m_world.sent)
+        m_world.sent(m_number, to, datagram.bytes);
+    m_world.network.send(m_number, to, datagram.bytes);
 }
 
 void SimulatedNode::push(const RecordPointer &record)

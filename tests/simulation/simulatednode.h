@@ -67,6 +67,7 @@ struct World {
     std::function<void(const SimulatedNode &node)> gotData = [](const SimulatedNode &) {};
     std::function<void(const SimulatedNode &node, const Record &record, bool isSynced)> racerStored{};
     std::function<void(const SimulatedNode &node, const Commit &commit)> committed{};
+    std::function<void(int from, int to, const QByteArray &datagram)> sent{};
 };
 
 /// A row of a simulated data file. Only one of its members is set.

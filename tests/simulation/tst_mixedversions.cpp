@@ -5,6 +5,7 @@
 
 #include "cluster.h"
 #include "gossip/level.h"
+#include "gossip/wirecodec.h"
 #include "resource/document.h"
 #include "simulation.h"
 
@@ -103,6 +104,47 @@ private Q_SLOTS:
             QCOMPARE(memberAt(cluster.node(2), cluster.node(i)).level, cluster.node(i).level());
             QCOMPARE(memberAt(cluster.node(2), cluster.node(i)).version, "simulated");
         }
+    }
+
+    void onlyNodesThatNeedItGetFormat2_data()
+    {
+        QTest::addColumn<int>("levelOfLast");
+        QTest::newRow("one release") << currentLevel;
+        QTest::newRow("beside an old node") << oldLevel;
+    }
+    void onlyNodesThatNeedItGetFormat2()
+    {
+        QFETCH(const int, levelOfLast);
+        std::vector<int> levels(6, currentLevel);
+        levels.back() = levelOfLast;
+        Cluster cluster({.nodes = 6, .levels = levels});
+        cluster.runFor(15 * second);
+        int probes = 0;
+        int detailPushes = 0;
+        int deathPushes = 0;
+        int wrong = 0;
+        cluster.world().sent = [&](int from, int to, const QByteArray &datagram) {
+            const auto message = decode(datagram, clusterHash(cluster.world().gossip.cluster));
+            if (!message || !cluster.node(to).isUp()) // Another release may start at the address of a stopped node.
+                return;
+            const bool hasOldEnd = cluster.node(from).level() == oldLevel || cluster.node(to).level() == oldLevel;
+            wrong += int(message->header.format != (hasOldEnd ? WireFormat::V2 : WireFormat::V3));
+            probes += int(message->header.kind == MessageKind::Syn && !message->range);
+            detailPushes += int(message->header.kind == MessageKind::Push && !message->details.empty());
+            deathPushes += int(message->header.kind == MessageKind::Push && !message->entries.empty());
+        };
+
+        cluster.network().isolate(1);
+        QVERIFY(runUntil(cluster, 10 * second, [&] { return probes > 0; }));
+        cluster.network().rejoin(1);
+        cluster.runFor(10 * second);
+        cluster.node(0).write(application, applicationText);
+        cluster.node(2).crash(SimulatedNode::Tail::Kept);
+        cluster.runFor(10 * second);
+        cluster.node(3).leave([] {});
+        cluster.runFor(10 * second);
+        QVERIFY(detailPushes > 0 && deathPushes > 0);
+        QCOMPARE(wrong, 0);
     }
 
     void pushesReachEachMemberInItsFormat()
