@@ -45,6 +45,8 @@ void Controller::setDisplaced(bool isDisplaced)
 
 void Controller::advanceTo(Time now)
 {
+    if (isRunning() && isLoaded()) // Only names may have changed, as at the promotion of a candidate.
+        load(now);
     // A latecomer tries all its applications in one turn, because they may depend on each other.
     const bool hasTurn = std::ranges::count(m_ledgers, std::optional(LateState::Trying), &Ledger::lateState) > 0;
     for (Ledger &ledger : m_ledgers) {
@@ -159,8 +161,6 @@ Controller::Plan Controller::plan(Files renderings, Duration splay, Time now)
         plan.action = planChange(renderings, splay, now);
     if (plan.action != Action::Wait || !isRunning())
         return plan;
-    if (isLoaded()) // Only names may have changed, as at the promotion of a candidate.
-        load(now);
     if (isLoaded() && renderings != Files::HeldBack)
         m_reloads.scheduleRetry(false, now);
     followTrial(now);

@@ -91,7 +91,9 @@ void Reloader::processFailure(const BackgroundCommand::Fault &fault)
     const std::string detail = "The " + m_options.reloadOption() + " command " + fault.text;
     const RefusedVersion failure{HostCause::Reload, detail, {}, fault.exitCode};
     const auto verdict = m_controller.reloadFailed(failure, !m_isStopping || fault.exitCode, Clock::now());
-    if (verdict == OtherFiles || (verdict == Unexplained && m_applications.blameRenderings(failure)))
+    if (verdict == OtherFiles)
+        return;
+    if (verdict == Unexplained && m_applications.blameRenderings(failure))
         return m_controller.hurry();
     const char *usually = m_options.reloadInterrupts ? "later, but not while a health check passes." : "later.";
     log(detail + (verdict == Excused ? " The program may not have started yet." : "")

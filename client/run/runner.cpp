@@ -147,7 +147,7 @@ void Runner::carryOut(const Controller::Plan &plan)
     case Retry:
         return m_applications.releaseRenderings();
     case Wait:
-        m_applications.follow(); // A promotion needs no other action.
+        return;
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <span>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -143,10 +144,12 @@ bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
         return true;
     }
     JsonMembers members{{"application", jsonString(m_application.name)}};
-    std::vector<std::string> earlier;
-    for (const SharedOffer &offer : memory.versions) {
+    if (!memory.versions.empty()) {
+        std::vector<std::string> earlier;
+        for (const SharedOffer &offer : std::span(memory.versions).first(memory.versions.size() - 1))
+            earlier.push_back(documentOf(offer));
         members["earlier"] = jsonArray(earlier);
-        members["current"] = jsonString(earlier.emplace_back(documentOf(offer)));
+        members["current"] = jsonString(documentOf(memory.versions.back()));
     }
     if (memory.refusal)
         members["refused"] = refusalEntry(*memory.refusal);

@@ -13,6 +13,17 @@ namespace nesoi::client
 
 using namespace std::chrono_literals;
 
+namespace
+{
+
+std::string doubtIn(const JsonMembers &report)
+{
+    const auto found = report.find(host_attribute::doubt);
+    return found == report.end() ? std::string() : found->second.text;
+}
+
+} // namespace
+
 ConfigValue conditionsAttribute(const Conditions &conditions)
 {
     JsonMembers members;
@@ -59,7 +70,7 @@ void HealthReporter::update(JsonMembers attributes)
         return;
     m_report = std::move(attributes);
     // Other instances wait for the end of a doubt.
-    if (report->state != m_sentState || jsonObject(m_report).at(host_attribute::doubt).text != m_sentDoubt)
+    if (report->state != m_sentState || doubtIn(m_report) != m_sentDoubt)
         schedule(std::max(report->dueAt, Clock::now()));
     else if (!m_rule.hasEnded())
         schedule(std::max(report->dueAt, m_sentAt + (isFailure ? 3 * m_interval : 2s))); // Each error may differ.
@@ -114,7 +125,7 @@ void HealthReporter::send(Message message)
             members["uptime_ms"] = jsonNumber(1 + (report->since - m_startedAt) / 1ms);
         request.body = printCompact(jsonObject(members));
         m_sentState = report->state;
-        m_sentDoubt = jsonObject(m_report).at(host_attribute::doubt).text;
+        m_sentDoubt = doubtIn(m_report);
     } else if (!m_etag.empty()) {
         request.fields.push_back("If-Match: " + m_etag);
     }

@@ -48,8 +48,15 @@ void Instance::reconcile()
     for (int step = 0;; ++step) {
         if (m_world.mutant != Mutant::NeverAdvances)
             m_controller.advanceTo(m_world.now);
-        for (Watch &watch : m_watches)
+        for (Watch &watch : m_watches) {
+            Application &application = watch.application;
+            if (m_controller.isRunning() && m_controller.isLoaded() && application.file != application.given
+                && textOf(application.file) == textOf(application.given)) {
+                watch.checker.loaded(application.file, false);
+                application.given = application.file;
+            }
             storeMemory(watch);
+        }
         const Controller::Plan plan = m_controller.plan(Controller::Files::Current, m_world.splay, m_world.now);
         carryOut(plan);
         if (plan.action == Action::Wait && dueTime().value_or(Time::max()) > m_world.now)
@@ -59,13 +66,6 @@ void Instance::reconcile()
     }
     const bool isCurrent = m_controller.isRunning() && m_controller.isLoaded();
     for (Watch &watch : m_watches) {
-        Application &application = watch.application;
-        if (isCurrent && application.file != application.given
-            && textOf(application.file) == textOf(application.given)) {
-            watch.checker.loaded(application.file, false);
-            application.given = application.file;
-        }
-        storeMemory(watch);
         if (isCurrent || (m_controller.isRunning() && m_world.options.hasChild))
             watch.checker.reported(watch.ledger.usedVersion());
     }
