@@ -134,7 +134,7 @@ int ApplicationCopier::write()
     const HttpResponse response = create(m_options.target, pinsOfReferences(m_documents[m_options.target]));
     if (response.status == 201) {
         printResult();
-        logWarnings(response.warning);
+        logWarnings(response.warnings);
         return confirmCopies(response, m_common.nodes) ? Success : Failure;
     }
     const bool mayBeStored = response.isRepeated || hasProblemType(response, "too-few-copies");

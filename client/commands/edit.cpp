@@ -305,7 +305,7 @@ int EditCommand::store(const std::string &text)
     m_options.rollsOut = needsRollout(response); // For the command that continues
     if (response.status / 100 != 2)
         return fail(response);
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     printBody(m_common.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
     if (m_options.isSchema)
         return confirmCopies(response, m_common.nodes) ? Success : Failure;

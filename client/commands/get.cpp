@@ -11,8 +11,10 @@
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "common/api/instances/hostattributes.h"
+#include "common/api/instances/instancestate.h"
 #include "common/api/rollouts/hostcause.h"
 #include "common/api/status/statustype.h"
+#include "common/text/names.h"
 #include "net/clustertime.h"
 #include "net/historypages.h"
 #include "net/instancelist.h"
@@ -94,32 +96,29 @@ bool isWorthShowing(const std::string &state)
     return state != "serving" && state != "stopped" && state != "silent" && state != "disabled";
 }
 
-/// The steps of an ordinary start or restart are no problem, even on a slow machine.
-bool needsAttention(const InstanceList &list)
+/// Returns whether an entry of the status says why instances do not serve.
+bool namesCauseOfOutage(const ConfigValue &entry)
 {
-    const auto isFailure = [](const std::string &state) {
-        return state == "unhealthy" || state == "crashed" || state == "token-refused";
-    };
-    const auto isUnavailable = [](const ConfigValue &application) {
-        return application.find("waiting") != nullptr && application.at("waiting").text != "pending";
-    };
-    const auto hasProblem = [&](const ConfigValue &instance) {
-        return !instance.at("conditions").children.empty()
-            || std::ranges::any_of(instance.at("applications").children, isUnavailable);
-    };
-    return std::ranges::any_of(list.json.at("counts").children, isFailure, &ConfigValue::key)
-        || std::ranges::any_of(list.instances(), hasProblem);
+    using enum StatusType;
+    const std::optional<StatusType> type = parseStatusType(entry.at("type").text);
+    return type == ServiceUnhealthy || type == InstancesUnhealthy || type == TokenRefused;
 }
 
-/// Returns whether an instance has been waiting or restarting for longer than an ordinary start takes.
+bool isAboutInstances(const ConfigValue &entry)
+{
+    const std::string &type = entry.at("type").text;
+    return namesCauseOfOutage(entry) || parseStatusType(type) == StatusType::InstancesWaiting
+        || parseEnumName<InstanceCondition>(instanceConditionNames, type);
+}
+
+/// Returns whether a restart takes longer than on a slow machine. While others serve, the status does not list that.
 bool hasStuckInstance(Nodes &nodes, const InstanceList &list)
 {
     constexpr std::time_t maxSeconds = 300;
     std::vector<std::time_t> beginnings;
     for (const ConfigValue &instance : list.instances()) {
-        const std::string &state = instance.at("state").text;
         std::tm since{};
-        if ((state == "waiting" || state == "restarting")
+        if (instance.at("state").text == "restarting"
             && strptime(instance.at("since").text.c_str(), "%Y-%m-%d %H:%M:%S", &since) != nullptr)
             beginnings.push_back(timegm(&since));
     }
@@ -159,7 +158,7 @@ private:
     std::optional<int> markDisabledHosts(const std::string &path, std::vector<std::vector<std::string>> &rows);
     std::string markOfVersion(const std::string &application, const std::string &version);
     std::vector<std::string> markUnhealthyHosts(const std::string &path, const InstanceList &list,
-                                                std::vector<std::vector<std::string>> &rows);
+                                                const ConfigValue &status, std::vector<std::vector<std::string>> &rows);
     int printHosts(const std::string &path);
     [[nodiscard]] int printValue(const ConfigValue &values, const std::vector<KeyPart> &key) const;
 
@@ -251,10 +250,9 @@ std::optional<int> ResourcePrinter::markDisabledHosts(const std::string &path,
 
 /// Marks the instances in trouble, and adds those without a host. Returns what the status says about the cause.
 std::vector<std::string> ResourcePrinter::markUnhealthyHosts(const std::string &path, const InstanceList &list,
+                                                             const ConfigValue &status,
                                                              std::vector<std::vector<std::string>> &rows)
 {
-    const HttpRequest request = commandRequest("GET", "/status?limit=100000&path=" + withoutQuery(path));
-    const ConfigValue status = parseResponse(sendAndWait(m_requester.loop(), m_common.nodes, request).body);
     std::map<std::string, std::pair<std::string, std::string>> details; // The state and the reason of each host
     for (const ConfigValue &instance : status.at("unhealthy").children) // Compat(0.4.0): These nodes have no list.
         details[hostNameOf(instance)] = {"unhealthy", instance.at("detail").text};
@@ -274,9 +272,7 @@ std::vector<std::string> ResourcePrinter::markUnhealthyHosts(const std::string &
         rows.push_back({host, detail.first, {}, {}, {}, {}, detail.second});
     std::vector<std::string> lines;
     for (const ConfigValue &entry : status.at("entries").children) {
-        using enum StatusType;
-        const std::optional<StatusType> type = parseStatusType(entry.at("type").text);
-        if (type == ServiceUnhealthy || type == InstancesUnhealthy || type == TokenRefused)
+        if (namesCauseOfOutage(entry))
             lines.insert(lines.end(), {std::string(), entry.at("summary").text});
     }
     return lines;
@@ -328,8 +324,10 @@ int ResourcePrinter::printHosts(const std::string &path)
     if (const std::optional<int> exitCode = markDisabledHosts(path, rows))
         return *exitCode;
     const InstanceList list(m_common.nodes, withoutQuery(path), hasMarks ? 100'000 : 1000);
+    const HttpRequest request = commandRequest("GET", "/status?limit=100000&path=" + withoutQuery(path));
+    const ConfigValue status = parseResponse(sendAndWait(m_requester.loop(), m_common.nodes, request).body);
     const std::vector<std::string> causes
-        = hasMarks ? markUnhealthyHosts(path, list, rows) : std::vector<std::string>();
+        = hasMarks ? markUnhealthyHosts(path, list, status, rows) : std::vector<std::string>();
     for (const std::size_t column : {6U, 5U, 4U, 3U}) { // Most services do not have them.
         if (std::all_of(rows.begin() + 1, rows.end(), [&](const auto &row) { return row[column].empty(); })) {
             for (std::vector<std::string> &row : rows)
@@ -338,7 +336,10 @@ int ResourcePrinter::printHosts(const std::string &path)
     }
     printTable(rows);
     printLines(causes);
-    if (needsAttention(list) || hasStuckInstance(m_common.nodes, list))
+    // Compat(0.4.0): These nodes have a status, but no list of instances to which the note could point.
+    const bool hasFailures
+        = !list.instances().empty() && std::ranges::any_of(status.at("entries").children, isAboutInstances);
+    if (hasFailures || hasStuckInstance(m_common.nodes, list))
         log("Some instances need attention. To see why: nesoi instances " + withoutQuery(path));
     else if (std::ranges::any_of(list.instances(), servesOutdatedVersion))
         log("Some instances do not run the stored version. To see which: nesoi instances " + withoutQuery(path));

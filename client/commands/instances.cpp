@@ -7,6 +7,8 @@
 #include "base/versions.h"
 #include "commands/common/options.h"
 #include "common/api/instances/hostattributes.h"
+#include "common/api/instances/instancestate.h"
+#include "common/text/names.h"
 #include "net/historypages.h"
 #include "net/instancelist.h"
 #include "net/refusal.h"
@@ -46,13 +48,13 @@ std::string explainWaitCause(const std::string &cause)
 void appendInstanceNotes(std::vector<std::string> &lines, const ConfigValue &instance)
 {
     const auto note = [&](const std::string &text) { lines.push_back(instance.at("host").text + ": " + text); };
-    const bool hasEnded = instance.at("state").text == "crashed" || instance.at("state").text == "stopped";
-    if (flagMember(instance, "out_of_service") && instance.at("state").text != "disabled")
+    const auto state = parseEnumName<InstanceState>(instanceStateNames, instance.at("state").text);
+    if (flagMember(instance, "out_of_service") && state != InstanceState::Disabled)
         note("It is also out of service.");
     for (const ConfigValue &condition : instance.at("conditions").children)
         note(condition.text + " (" + condition.key + ')');
     for (const ConfigValue &use : instance.at("applications").children) {
-        if (const ConfigValue *cause = use.find("waiting"); cause != nullptr && !hasEnded)
+        if (const ConfigValue *cause = use.find("waiting"); cause != nullptr && !(state && hasExited(*state)))
             note("It waits for " + use.key + ", " + explainWaitCause(cause->text) + '.');
         if (const ConfigValue *refused = use.find("refused"))
             note("It has refused " + use.key + ' ' + shortVersionOf(refused->at("version").text) + ": "

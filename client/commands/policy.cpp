@@ -99,7 +99,7 @@ int setFloorPolicy(CommonOptions &common, const PolicyArguments &arguments)
     const ConfigValue after = withoutAddedMembers(path, parseResponse(response.body));
     if (!common.printsJson && !haveSameValues(withoutAddedMembers(path, before), after))
         return reportUpdate(common, *update);
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     return confirmCopies(response, common.nodes) ? Success : Failure;
 }
 
@@ -134,7 +134,7 @@ int deletePolicy(CommonOptions &common, const std::string &path)
     const bool isDeletedAlready = response.status == 404 && response.isRepeated && !isUnknownRoute(response);
     if (response.status / 100 != 2 && !isDeletedAlready)
         return reportRefusal(response, common.printsJson);
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     if (!common.printsJson)
         printLines({"deleted " + path});
     return confirmCopies(response, common.nodes) ? Success : Failure;

@@ -69,7 +69,7 @@ int destroySecretVersion(CommonOptions &common, const SecretArguments &arguments
     const bool isDestroyedAlready = response.status == 410 && response.isRepeated;
     if (response.status / 100 != 2 && !isDestroyedAlready)
         return reportRefusal(response, common.printsJson);
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     if (!common.printsJson)
         printLines({"destroyed version " + arguments.version + " of " + arguments.name});
     return confirmCopies(response, common.nodes) ? Success : Failure;

@@ -132,7 +132,7 @@ Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::
                                  : response.isRepeated ? "The value may be stored. " + listing
                                                        : "");
     }
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     if (response.isRepeated)
         log("Warning: the response of a node was lost, so a second version may have the same value. " + listing);
     ConfigValue version = parseResponse(response.body);

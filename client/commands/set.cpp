@@ -218,7 +218,7 @@ int reportSetValues(CommonOptions &common, const SetOptions &options, const Conf
     }
     if (printCompact(after) != printCompact(before))
         affected.logChange(options.path);
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     if (options.path.starts_with("/srv/") && before.find("ttl") != nullptr)
         log("Warning: the host has a ttl. If it sends its heartbeats with PUT, as nesoi run does, the next one will "
             "undo this change.");

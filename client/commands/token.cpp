@@ -51,7 +51,7 @@ HttpResponse writeToken(Nodes &nodes, HttpRequest request)
 {
     request.url = withCopies(request.url, nodes);
     HttpResponse response = sendAndWait(nodes, std::move(request));
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     return response;
 }
 

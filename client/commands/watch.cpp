@@ -123,8 +123,7 @@ void WatchCommand::receive(const HttpResponse &response)
     }
     if (!exists)
         log(m_path + " does not exist.");
-    if (!response.warning.empty())
-        log("Warning: " + response.warning);
+    logWarnings(response.warnings);
     const auto comparable = exists ? std::optional(comparableText(m_path, response.body)) : std::nullopt;
     if (comparable == std::exchange(m_comparable, comparable))
         return;

@@ -33,7 +33,7 @@ Result<ConfigValue, int> documentAfter(Nodes &nodes, const HttpRequest &write, C
         const HttpResponse response = checkContent(nodes, write);
         if (response.status != 200)
             return reportRefusal(response, printsJson);
-        logWarnings(response.warning);
+        logWarnings(response.warnings);
         return parseResponse(response.body);
     }
     const Result<ConfigValue, SyntaxError> body = parseStrictJson(normalizeUnicode(write.body));

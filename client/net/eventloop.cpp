@@ -325,8 +325,7 @@ void HttpTransfer::readHead()
     m_response.contentType = field("Content-Type");
     m_response.etag = field("ETag");
     m_response.date = field("Date");
-    m_response.warning = field("Nesoi-Warning");
-    m_response.warnings = WarningHeaders{m_response.warning, field("Nesoi-Warning-Fields")}.parse();
+    m_response.warnings = WarningHeaders{field("Nesoi-Warning"), field("Nesoi-Warning-Fields")}.parse();
     m_response.copies = field("Nesoi-Copies");
     m_response.updatedAt = field("Nesoi-Updated-At");
     m_response.allowsKeepAlives = std::string(field("Preference-Applied")) == "keep-alive";

@@ -147,8 +147,7 @@ struct HttpResponse {
     std::string contentType;
     std::string etag;
     std::string date;
-    std::string warning; ///< The field Nesoi-Warning
-    ApiWarnings warnings; ///< The same with their kinds, and the advisory ones
+    ApiWarnings warnings; ///< From the fields Nesoi-Warning and Nesoi-Warning-Fields
     std::string copies; ///< The field Nesoi-Copies
     std::string updatedAt; ///< The field Nesoi-Updated-At
     bool allowsKeepAlives = false; ///< The field Preference-Applied says so.

@@ -27,7 +27,7 @@ namespace
 Result<ProposalRecord, int> readProposal(Nodes &nodes, const std::string &path, bool printsJson)
 {
     const HttpResponse response = sendAndWait(nodes, comparisonRequest(path + "/rollout/proposal"));
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     if (std::optional<ProposalRecord> proposal = ProposalRecord::parse(response.body))
         return *std::move(proposal);
     if (response.status / 100 != 2)

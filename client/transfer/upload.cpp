@@ -95,7 +95,7 @@ public:
 
 private:
     bool parseLine(std::string_view text);
-    void warn(const std::string &warning);
+    void warn(const ApiWarnings &warnings);
     void addChange(Change change);
     void passOnChanges();
 
@@ -110,7 +110,7 @@ private:
 
 bool UploadResponse::consume(HttpResponse &response)
 {
-    warn(std::exchange(response.warning, {}));
+    warn(std::exchange(response.warnings, {}));
     if (!response.contentType.starts_with(linesType)) // Compat(0.1.0): These nodes send one object.
         return m_object.add(std::exchange(response.body, {}));
     std::string_view rest = response.body;
@@ -143,17 +143,17 @@ bool UploadResponse::parseLine(std::string_view text)
         m_progress.show(line.at("phase").text.substr(0, 40)
                         + (isKnown ? ", " + std::to_string(static_cast<int>(100 * share)) + '%' : ""));
     } else {
-        warn(line.at("warning").text);
+        warn(WarningHeaders{line.at("warning").text}.parse());
     }
     return true;
 }
 
-void UploadResponse::warn(const std::string &warning)
+void UploadResponse::warn(const ApiWarnings &warnings)
 {
-    if (warning.empty())
+    if (warnings.empty())
         return;
     m_progress.clear();
-    logWarnings(warning);
+    logWarnings(warnings);
 }
 
 void UploadResponse::addChange(Change change)
@@ -307,8 +307,7 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
             nodes.current = (nodes.current + 1) % nodes.urls.size();
             continue;
         }
-        if (!response.warning.empty())
-            log("Warning: " + response.warning);
+        logWarnings(response.warnings);
         if (upload.printsJson && response.status != 0)
             printBody(response.body);
         logRefusal(response, needsRepeatHint ? repeatHint : protectionAdvice(response, upload));

@@ -114,14 +114,16 @@ class Instances(RolloutTest):
             self.assertIn("need attention", note())
         self.node.request("PUT", "/srv/shop/web2/health", {"detail": "HTTP 500"})
         self.assertRegex(self.expect(0, "instances").stdout, "web2 +unhealthy")
+        self.node.request("PUT", "/srv/shop/web2/health", {"detail": "HTTP 500", "duration_ms": 30_000})
         self.assertIn("need attention", note())
 
     def test_get_points_out_a_start_that_does_not_end(self):
         self.report("web1")
-        for state, attributes in ("waiting", {"nesoi_waiting": {SHOP: "pending"}}), ("restarting", {}):
-            for minutes in 1, 6:
-                self.report_state("web2", state, "As planned.", duration_ms=minutes * 60_000, **attributes)
-                self.assertEqual("need attention" in self.expect(0, "get", "/srv/shop").stderr, minutes == 6)
+        for state, ordinary_ms in ("waiting", 1), ("restarting", 60_000):
+            attributes = {"nesoi_waiting": {SHOP: "pending"}} if state == "waiting" else {}
+            for duration in ordinary_ms, 360_000:
+                self.report_state("web2", state, "As planned.", duration_ms=duration, **attributes)
+                self.assertEqual("need attention" in self.expect(0, "get", "/srv/shop").stderr, duration != ordinary_ms)
 
     def test_differences_have_the_patches_of_each_host_and_are_masked(self):
         self.node.request("PUT", SCHEMA, {"properties": {"hidden": {"writeOnly": True}}})

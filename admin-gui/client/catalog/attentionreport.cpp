@@ -129,16 +129,6 @@ QSet<QByteArray> AttentionReport::pathsOf(const QList<StatusType> &types) const
     return paths;
 }
 
-QList<AttentionEntry> AttentionReport::distinctEntries() const
-{
-    QList<AttentionEntry> distinct = entries;
-    const QSet<QByteArray> explained = pathsOf({StatusType::ServiceUnhealthy, StatusType::FloorHolding});
-    distinct.removeIf([&explained](const AttentionEntry &entry) {
-        return entry.isOneOf({StatusType::ServiceGone, StatusType::ServiceDown}) && explained.contains(entry.path);
-    });
-    return distinct;
-}
-
 bool AttentionReport::coversResources() const
 {
     const auto isAboutOthers = [](const Gap &gap) { return gap.reason == "no-leader" || gap.reason == "node-silent"; };

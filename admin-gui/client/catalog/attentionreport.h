@@ -88,8 +88,6 @@ struct AttentionReport {
     [[nodiscard]] qint64 workingVersionOf(const QByteArray &application) const;
     /// Returns the paths that have an entry of one of these types.
     [[nodiscard]] QSet<QByteArray> pathsOf(const QList<StatusType> &types) const;
-    /// Returns the entries without those that only repeat the outage that another entry explains.
-    [[nodiscard]] QList<AttentionEntry> distinctEntries() const;
     /// Returns whether the report has all entries of applications and services.
     [[nodiscard]] bool coversResources() const;
     /// Returns whether an application or a service without an entry has no problem.

@@ -52,7 +52,15 @@ void ServiceProblems::follow(const QByteArray &service)
 void ServiceProblems::showEntries()
 {
     const AttentionReport &report = m_status.report();
-    const QList<AttentionEntry> entries = report.distinctEntries();
+    QList<AttentionEntry> entries;
+    for (const AttentionProblem &problem : m_status.problems()) {
+        for (const AttentionEntry &entry : QList<AttentionEntry>{problem} + problem.others) {
+            // A critical cause already says that the hosts are missing.
+            if (!entry.isOneOf({StatusType::ServiceGone, StatusType::ServiceDown}) || entry == problem.cause()
+                || problem.cause().severity != StatusSeverity::Critical)
+                entries << entry;
+        }
+    }
     QStringList lines;
     std::optional<Place> cause;
     for (const AttentionEntry &entry : entries) {

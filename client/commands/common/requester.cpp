@@ -40,7 +40,7 @@ std::optional<std::string> Requester::send(HttpRequest request, bool accepts404)
     m_exitCode = response.status == 0 ? NoNode : Failure;
     if (std::ferror(stdout) != 0) // CommandLine::run() reports this.
         return std::nullopt;
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     if (accepts404 && response.status == 404) {
         m_exitCode = Success;
         return std::move(response.body);

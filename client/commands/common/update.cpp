@@ -39,7 +39,7 @@ int reportUpdate(CommonOptions &common, const ResourceUpdate &update)
     if (response.status != 200 && response.status != 201)
         return reportRefusal(response, common.printsJson,
                              hasProblemType(response, "unknown-member") ? "Or upgrade nesoid on all nodes." : "");
-    logWarnings(response.warning);
+    logWarnings(response.warnings);
     if (common.printsJson) {
         printBody(response.body);
     } else if (response.status == 201) {
