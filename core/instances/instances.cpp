@@ -189,7 +189,8 @@ std::vector<Instance> instancesOf(const Store &store, const IsHostAlive &isAlive
         if (!instance || (query.filter && !query.filter(instance->host ? *instance->host : *instance->report)))
             continue;
         const Instance *earlier = query.earlier ? query.earlier(path) : nullptr;
-        if (subject.kind() != ResourceKind::Application || readUseOfApplication(store, subject, earlier, *instance))
+        if (subject.kind() != ResourceKind::Application || !query.readsUse
+            || readUseOfApplication(store, subject, earlier, *instance))
             instances.push_back(*std::move(instance));
     }
     return instances;

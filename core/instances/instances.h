@@ -52,6 +52,7 @@ struct InstanceQuery {
     std::function<bool(const Record &)> filter{};
     /// Returns an instance from an earlier call for the same application, or null. This saves parsing it again.
     std::function<const Instance *(const ResourcePath &host)> earlier{};
+    bool readsUse = true; ///< Otherwise an application has all instances that mention it, and they are not parsed.
 };
 
 /// Returns the instances of an application, a service, all Services or one host, ordered by service and name.

@@ -5,6 +5,7 @@
 
 #include "common/api/instances/hostattributes.h"
 #include "instances/oldclients.h"
+#include "resource/statusrecords.h"
 
 #include <algorithm>
 #include <map>
@@ -72,8 +73,7 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
         const ReportedVersions &versions = instance.versions;
         if (!instance.isTrusted || !countsForRevert(store, tally.rule, instance.path))
             continue;
-        const bool isInterrupted
-            = instance.report && !topLevelMember(instance.report->body(), host_attribute::interrupted).isNull();
+        const bool isInterrupted = instance.report && isInterruptedInstance(instance.report->body());
         if ((instance.state == InstanceState::Restarting || isInterrupted)
             && !blamesVersion(tally.rule, versions, application))
             tally.restarts.push_back(instance.since);
@@ -86,9 +86,9 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
         ++tally.blaming;
         if (versions.used == 0 || versions.used != application.replaces.toMicroseconds())
             continue;
-        if (tally.returned++ == 0)
+        if (tally.returned.empty())
             tally.cause = instance.use->refusal.cause;
-        tally.returnedHosts.push_back(instance.host);
+        tally.returned.push_back(instance.host);
     }
     return tally;
 }
@@ -103,7 +103,7 @@ std::vector<ResourcePath> RefusalTally::findCompanions(const Store &store, const
         return countsForRevert(store, entry->second, host.path()) && blamesVersion(entry->second, versions, other);
     };
     std::map<ResourcePath, qint64> votes;
-    for (const RecordPointer &host : returnedHosts) {
+    for (const RecordPointer &host : returned) {
         for (const auto &[path, versions] : ReportedVersions::parse(*host)) {
             const RecordPointer other = store.find(path);
             if (other && path != application.path() && !versions.isOnlyWaiting())
@@ -131,11 +131,11 @@ bool RefusalTally::awaitsRestarts(const Store &store, const Record &application,
     });
     // After these causes, the program has had the version first, so a deleted host has had its time.
     if (cause == HostCause::Exit || cause == HostCause::Check)
-        return 2 * returned <= instances + known;
+        return 2 * std::ssize(returned) <= instances + known;
     const qint64 guessed = std::ranges::count_if(guessRestarts(store, since), [this](const RecordPointer &deleted) {
         return services.contains(deleted->path().collection());
     });
-    return 2 * returned <= instances + known + guessed;
+    return 2 * std::ssize(returned) <= instances + known + guessed;
 }
 
 } // namespace nesoi

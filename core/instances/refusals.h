@@ -29,8 +29,8 @@ struct RefusalTally {
     RefusalRule rule{};
     qint64 instances = 0; ///< Only counted if one has refused the version.
     qint64 blaming = 0; ///< Those that have refused it.
-    qint64 returned = 0; ///< Those that have refused it, and run the version that it has replaced.
-    std::vector<RecordPointer> returnedHosts{};
+    std::vector<RecordPointer>
+        returned{}; ///< The hosts that have refused it, and run the version that it has replaced.
     HostCause cause{}; ///< Of one that has returned.
     std::set<ResourcePath> services{}; ///< Of the instances.
     std::vector<qint64> restarts{}; ///< Instance::since of those that are restarting.

@@ -73,6 +73,11 @@ InstanceState stateOfHealthReport(QByteArrayView text)
     return parseReportedState(quoted.sliced(1).chopped(1)).value_or(InstanceState::Unhealthy);
 }
 
+bool isInterruptedInstance(QByteArrayView text)
+{
+    return !topLevelMember(text, host_attribute::interrupted).isNull();
+}
+
 bool isUnplannedStop(QByteArrayView text)
 {
     return topLevelMember(text, host_attribute::unplanned) == QByteArrayView("true");

@@ -48,8 +48,7 @@ QByteArrayList exclusiveAddressesOf(QByteArrayView hostText)
 bool reportsPlannedRestart(QByteArrayView report)
 {
     const InstanceState state = stateOfHealthReport(report);
-    return state == InstanceState::Restarting
-        || (state == InstanceState::Starting && !topLevelMember(report, host_attribute::interrupted).isNull());
+    return state == InstanceState::Restarting || (state == InstanceState::Starting && isInterruptedInstance(report));
 }
 
 /// A service may well run while the `nesoi run` beside it waits or was stopped.

@@ -262,7 +262,7 @@ void ServiceTurns::readAttributes(Member &member) const
         = std::ranges::any_of(entriesOf(record, host_attribute::refused), [](const ConfigValue &refusal) {
               return RefusedVersion::parse(refusal).cause == HostCause::Secret;
           });
-    member.isInterrupted = !topLevelMember(record.body(), host_attribute::interrupted).isNull();
+    member.isInterrupted = isInterruptedInstance(record.body());
 }
 
 /// Afterwards the members name only applications that have a Change.

@@ -35,7 +35,7 @@ RunningVersions findRunningVersions(const Store &store, const RunningPinsQuery &
     };
     std::set<ResourcePath> seen; // An instance may have several of the applications.
     for (const ResourcePath &subject : query.applications.value_or(std::set{ResourcePath::services()})) {
-        for (const Instance &instance : instancesOf(store, query.isAlive, subject)) {
+        for (const Instance &instance : instancesOf(store, query.isAlive, subject, {.readsUse = false})) {
             // One that is restarting or unhealthy has only a report, and is the most likely to fall back.
             if ((!instance.isAlive() && (!instance.report || hasExited(instance.state)))
                 || !seen.insert(instance.path).second)

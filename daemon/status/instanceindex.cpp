@@ -11,7 +11,7 @@ namespace nesoi
 {
 
 QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &host,
-                                      const std::optional<Instance> &instance)
+                                      const std::optional<Instance> &instance, const ReportedVersions::Map &reported)
 {
     QSet<ResourcePath> concerned;
     const QByteArray service = host.collection().text();
@@ -34,7 +34,7 @@ QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &ho
     }
     if (!instance || instance->state == InstanceState::Stopped)
         return concerned;
-    for (const auto &[application, versions] : ReportedVersions::parse(instance->attributes())) {
+    for (const auto &[application, versions] : reported) {
         concerned.insert(application);
         if (!instance->tokenRefusal && !instance->mayRead(store, application))
             continue;

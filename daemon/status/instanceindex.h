@@ -29,7 +29,8 @@ public:
 
     /// Returns the applications that the instance has named before, or names now.
     [[nodiscard]] QSet<ResourcePath> put(const Store &store, const ResourcePath &host,
-                                         const std::optional<Instance> &instance);
+                                         const std::optional<Instance> &instance,
+                                         const ReportedVersions::Map &reported);
 
     /// Returns whether a service has instances of the application, in any state but stopped. service: its path.
     [[nodiscard]] bool isUsedIn(const ResourcePath &application, const QByteArray &service) const

@@ -150,12 +150,13 @@ void ResourceChecks::note(const ResourcePath &path, QSet<ResourcePath> &subjects
 void ResourceChecks::noteInstance(const ResourcePath &host, QSet<ResourcePath> &subjects)
 {
     const auto instance = instanceAt(m_store, std::bind_front(&Liveness::isAlive, &m_liveness), host, m_now);
+    const auto reported = instance ? ReportedVersions::parse(instance->attributes()) : ReportedVersions::Map();
     const ResourcePath service = host.collection();
-    for (const ResourcePath &application : m_instances.put(m_store, host, instance)) {
+    for (const ResourcePath &application : m_instances.put(m_store, host, instance, reported)) {
         m_board.setUse(application.text(), service.text(), m_instances.isUsedIn(application, service.text()));
         subjects.insert(application);
     }
-    m_troubles.put(host, instance);
+    m_troubles.put(host, instance, reported);
     subjects.insert(service);
 }
 

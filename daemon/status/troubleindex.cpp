@@ -55,7 +55,8 @@ TroubleIndex::TroubleIndex(const Store &store)
 {
 }
 
-void TroubleIndex::put(const ResourcePath &host, const std::optional<Instance> &instance)
+void TroubleIndex::put(const ResourcePath &host, const std::optional<Instance> &instance,
+                       const ReportedVersions::Map &reported)
 {
     auto &troubles = m_services[host.collection()].troubles;
     const auto before = troubles.extract(host.text());
@@ -66,7 +67,7 @@ void TroubleIndex::put(const ResourcePath &host, const std::optional<Instance> &
             m_refusedHosts.remove(token);
     }
     if (instance) {
-        Trouble trouble = examine(*instance, before ? before.mapped().outage : std::nullopt);
+        Trouble trouble = examine(*instance, reported, before ? before.mapped().outage : std::nullopt);
         if (instance->report || instance->tokenRefusal || trouble.wait || !trouble.conditions.empty())
             troubles.emplace(host.text(), std::move(trouble));
         if (instance->tokenRefusal)
@@ -76,10 +77,10 @@ void TroubleIndex::put(const ResourcePath &host, const std::optional<Instance> &
         m_services.remove(host.collection());
 }
 
-TroubleIndex::Trouble TroubleIndex::examine(const Instance &instance, const std::optional<Outage> &earlier) const
+TroubleIndex::Trouble TroubleIndex::examine(const Instance &instance, const ReportedVersions::Map &reported,
+                                            const std::optional<Outage> &earlier) const
 {
     Trouble trouble{instance, instance.conditions()};
-    const ReportedVersions::Map reported = ReportedVersions::parse(instance.attributes());
     for (const auto &[application, versions] : reported) {
         if (versions.waitCause > WaitCause::Pending)
             trouble.wait = {*versions.waitCause,

@@ -53,7 +53,7 @@ public:
 
     explicit TroubleIndex(const Store &store);
 
-    void put(const ResourcePath &host, const std::optional<Instance> &instance);
+    void put(const ResourcePath &host, const std::optional<Instance> &instance, const ReportedVersions::Map &reported);
     void noteNewHost(const Record &host);
 
     [[nodiscard]] const Service &of(const ResourcePath &service) const;
@@ -61,7 +61,8 @@ public:
     [[nodiscard]] QSet<ResourcePath> hostsRefusedWith(const ResourcePath &token) const;
 
 private:
-    [[nodiscard]] Trouble examine(const Instance &instance, const std::optional<Outage> &earlier) const;
+    [[nodiscard]] Trouble examine(const Instance &instance, const ReportedVersions::Map &reported,
+                                  const std::optional<Outage> &earlier) const;
 
     const Store &m_store;
     QHash<ResourcePath, Service> m_services; ///< Each has troubles.

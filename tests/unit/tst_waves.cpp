@@ -399,7 +399,7 @@ private Q_SLOTS:
         const TurnPlace place = latecomers.placeOf(shop, pathOf("/srv/web/b2"), sites.now()).value();
         QCOMPARE(place.refusedBy, hasRefused ? "/srv/web/b1" : "");
         QCOMPARE(place.batchesAhead, isLate ? 1U : 0U);
-        QCOMPARE(RefusalTally::of(sites.store, sites.isAlive(), *stored).returned, hasRefused ? 1 : 0);
+        QCOMPARE(std::ssize(RefusalTally::of(sites.store, sites.isAlive(), *stored).returned), hasRefused ? 1 : 0);
     }
 
     void onlyAPromotionThatCanWaitHasRulesForLatecomers()

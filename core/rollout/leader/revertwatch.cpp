@@ -36,12 +36,12 @@ bool isChangeUnderWay(const Record &application, const RecordPointer &rollout, c
 QByteArray reasonForRevert(const Record &refused, const RefusalTally &tally, bool hasCompanions)
 {
     constexpr size_t maxNamedHosts = 5;
-    QByteArray sentence = QByteArray::number(tally.returned) + " of " + QByteArray::number(tally.instances)
+    QByteArray sentence = QByteArray::number(std::ssize(tally.returned)) + " of " + QByteArray::number(tally.instances)
         + " instances have refused the version " + refused.time.toUpdatedAt() + " by " + refused.client().toByteArray()
         + (hasCompanions ? ", together with a change of another application" : "")
         + " (cause: " + toByteArray(tally.cause.name()) + ").";
     std::vector<std::string> hosts;
-    std::ranges::transform(tally.returnedHosts, std::back_inserter(hosts),
+    std::ranges::transform(tally.returned, std::back_inserter(hosts),
                            [](const RecordPointer &host) { return std::string(asStd(host->pathText())); });
     for (size_t named = maxNamedHosts; named > 0; --named) {
         QByteArray reason = sentence + " Hosts: " + toByteArray(nesoi::listOf(hosts, named)) + '.';
@@ -165,7 +165,7 @@ std::optional<RevertObstacle> RevertWatch::prepareRevert(Case &refused, Pass &pa
     const Record &stored = *refused.stored;
     if (revertTimeIn(stored.fields()))
         return RevertObstacle::Revert;
-    if (2 * refused.tally.returned <= refused.tally.instances)
+    if (2 * std::ssize(refused.tally.returned) <= refused.tally.instances)
         return RevertObstacle::OtherVersion;
 
     refused.revert.basis = {{stored.path(), refused.stored}};
