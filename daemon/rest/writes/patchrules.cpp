@@ -101,6 +101,21 @@ struct WrittenPatches {
     }
 };
 
+/// Compat(0.4.0): Its `nesoi run` ignores the spelling.
+std::optional<ApiWarning> warnOfOldSpelling(const NodeContext &node, const ResourcePath &path,
+                                            const WrittenPatches &written)
+{
+    const QByteArray hosts = oldInstancesWith(node, path, written.spelled, ignoresSpelling);
+    if (hosts.isEmpty())
+        return std::nullopt;
+    ApiWarning warning = warningOf("old-spelling",
+                                   "Instances are too old for the spelling of their patches, so they get the values "
+                                   "with other quotes: upgrade nesoi on "
+                                       + hosts + '.');
+    warning.isAdvisory = true; // Their release accepts these patches with --strict.
+    return warning;
+}
+
 struct PatchRules {
     const NodeContext &node;
     bool isRestore; ///< What a cluster has once stored is not tried again.
@@ -122,7 +137,9 @@ struct PatchRules {
         return std::nullopt;
     }
 
-    [[nodiscard]] std::optional<Problem> check(const Document &application, const RecordPointer &base) const
+    /// warnings: gets those about the patches, unless it is null.
+    [[nodiscard]] std::optional<Problem> check(const Document &application, const RecordPointer &base,
+                                               ApiWarnings *warnings = nullptr) const
     {
         FilePatches after = filePatchesIn(application.text);
         if (after.patches.children.empty())
@@ -134,6 +151,8 @@ struct PatchRules {
             problem = checkInstances(application.path, written);
         if (!problem && !isRestore)
             problem = tryPatches(application.text, baseText, std::move(after.patches.children), written.all);
+        if (auto warning = warnings && !problem ? warnOfOldSpelling(node, application.path, written) : std::nullopt)
+            warnings->insert(warnings->begin(), *std::move(warning));
         return problem;
     }
 };
@@ -158,11 +177,7 @@ std::optional<Problem> checkPatches(PendingWrite &write)
         request.derivation
             = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{unchecked->base, derive});
     }
-    if (auto problem = rules.check(request.document, write.node.store.find(write.path())))
-        return problem;
-    if (auto warning = warnOfIgnoredSpelling(write.node, request.document))
-        request.warnings.insert(request.warnings.begin(), *std::move(warning));
-    return std::nullopt;
+    return rules.check(request.document, write.node.store.find(write.path()), &request.warnings);
 }
 
 std::optional<ApiWarning> warnOfIgnoredSpelling(const NodeContext &node, const Document &document)
@@ -171,15 +186,7 @@ std::optional<ApiWarning> warnOfIgnoredSpelling(const NodeContext &node, const D
         return std::nullopt;
     const RecordPointer base = node.store.find(document.path);
     const WrittenPatches written(filePatchesIn(base ? base->body() : QByteArrayView()), filePatchesIn(document.text));
-    const QByteArray hosts = oldInstancesWith(node, document.path, written.spelled, ignoresSpelling);
-    if (hosts.isEmpty())
-        return std::nullopt;
-    ApiWarning warning = warningOf("old-spelling",
-                                   "Instances are too old for the spelling of their patches, so they get the values "
-                                   "with other quotes: upgrade nesoi on "
-                                       + hosts + '.');
-    warning.isAdvisory = true; // Their release accepts these patches with --strict.
-    return warning;
+    return warnOfOldSpelling(node, document.path, written);
 }
 
 std::optional<Problem> checkSiteLevel(const NodeContext &node, QByteArrayView feature)

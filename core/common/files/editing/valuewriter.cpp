@@ -34,14 +34,11 @@ bool isCollection(const ConfigValue &value)
 /// Returns whether readers of both YAML 1.1 and 1.2 take this text without quotes for a string. In doubt, they do not.
 bool isPlainYamlString(std::string_view text, bool isInFlow)
 {
-    constexpr std::array<std::string_view, 9> words{"y", "n", "yes", "no", "on", "off", "true", "false", "null"};
-    const auto isWord = [text](std::string_view word) {
-        return std::ranges::equal(text, word, [](char a, char b) { return (a | ' ') == b; });
-    };
     if (text.empty() || hasAnyOf(text.substr(0, 1), "-?:,[]{}#&*!|>'\"%@` ~+=<") || text.ends_with(' ')
         || text.ends_with(':') || text.find(": ") != std::string_view::npos || text.find(" #") != std::string_view::npos
-        || (isInFlow && hasAnyOf(text, ",[]{}:?")) || std::ranges::any_of(words, isWord))
+        || (isInFlow && hasAnyOf(text, ",[]{}:?")) || hasTypeInYaml(text))
         return false;
+    // What only resembles a number gets quotes, too. Without them, files would differ from those of earlier releases.
     if (text.front() == '.')
         return text.starts_with("./") || text.starts_with("../");
     if (!hasAnyOf(text.substr(0, 1), "0123456789"))

@@ -5,9 +5,11 @@
 
 #include "common/files/formats/parsers.h"
 #include "common/text/encoding.h"
+#include "common/text/spelling.h"
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace nesoi
 {
@@ -181,6 +183,19 @@ std::vector<std::string_view> variablesUsedIn(std::string_view spelling)
 bool isLiteralAfterDollar(std::string_view rest)
 {
     return consistsOf(rest.substr(0, 1), " \"%&'),./:;<>]|}");
+}
+
+bool hasTypeInYaml(std::string_view spelling)
+{
+    static const std::set<std::string_view> words{"y",    "n",     "yes",  "no", "on", "off",
+                                                  "true", "false", "null", "~",  "=",  "<<"};
+    const std::string lower = toLowerCase(spelling);
+    const std::string number = lower.substr(hasAnyOf(lower.substr(0, 1), "+-") ? 1 : 0);
+    const bool hasBase = number.starts_with("0x") || number.starts_with("0o") || number.starts_with("0b");
+    return words.contains(lower) || number == ".inf" || number == ".nan"
+        || (hasAnyOf(number.substr(number.starts_with('.') ? 1 : 0, 1), "0123456789")
+            && std::ranges::count(number, '.') < 2
+            && consistsOf(number, hasBase ? "0123456789abcdefox_" : "0123456789_.:+-etz "));
 }
 
 bool isUnicodeSpace(char32_t c)

@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-// How other programs read the values of env and INI (docs/reference/formats.md). The test `Passwords` compares these
-// rules with the real programs.
+// How other programs read the values of env, INI and YAML (docs/reference/formats.md). The test `Passwords` compares
+// these rules with the real programs.
 
 namespace nesoi
 {
@@ -33,6 +33,9 @@ using ReaderNames = std::vector<std::string_view>;
 
 /// Returns whether shells leave a `$` in double quotes alone if this text follows it.
 [[nodiscard]] bool isLiteralAfterDollar(std::string_view rest);
+
+/// Returns whether some reader of YAML 1.1 or 1.2 takes a scalar without quotes for something else than a string.
+[[nodiscard]] bool hasTypeInYaml(std::string_view spelling);
 
 /// Returns whether a character beyond ASCII is white space, which Python and JavaScript trim.
 [[nodiscard]] bool isUnicodeSpace(char32_t c);

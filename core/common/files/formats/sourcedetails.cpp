@@ -4,6 +4,7 @@
 #include "common/files/formats/sourcedetails.h"
 
 #include "common/files/formats/parsers.h"
+#include "common/files/formats/readers.h"
 #include "common/text/spelling.h"
 
 #include <algorithm>
@@ -61,12 +62,10 @@ bool isOrdinaryYamlString(std::string_view text, bool isInFlow)
         return true;
     if (hasAnyOf(text, "\t") || hasAnyOf(text.substr(0, 1), "!&*?:[{") || (isInFlow && hasAnyOf(text, ":?")))
         return false;
-    const std::string word = toLowerCase(text.substr(0, 6));
-    const std::initializer_list<std::string_view> special = {
-        "y", "n", "yes", "no", "on", "off", "true", "false", "null", "~", "=", "<<", ".inf", "+.inf", "-.inf", ".nan"};
+    // Ruby reads 1,000 as a number, and a time may continue on the next line.
     const bool mayBeNumberOrTime = hasAnyOf(text.substr(0, 1), "0123456789+-.")
         && consistsOf(text, "0123456789abcdefABCDEFoxtTZ_.,:+- \r\n") && std::ranges::count(text, '.') < 2;
-    return !mayBeNumberOrTime && std::ranges::find(special, word) == special.end();
+    return !mayBeNumberOrTime && !hasTypeInYaml(text);
 }
 
 /// Returns whether a comment begins another document of a properties file for Spring Boot.

@@ -15,7 +15,6 @@
 #include <algorithm>
 #include <array>
 #include <functional>
-#include <set>
 
 namespace nesoi
 {
@@ -54,20 +53,6 @@ void noteEarlyUses(WrittenValues &all, const ConfigValue &variables)
                 all[keyOfMember({}, variable.key, false)].usedTooEarly.emplace(used);
         }
     }
-}
-
-/// Returns whether some reader of YAML takes a spelling for something else than a string.
-bool hasTypeInYaml(std::string_view spelling)
-{
-    static const std::set<std::string_view> words{"y",    "n",     "yes",  "no", "on", "off",
-                                                  "true", "false", "null", "~",  "=",  "<<"};
-    const std::string lower = toLowerCase(spelling);
-    const std::string number = lower.substr(hasAnyOf(lower.substr(0, 1), "+-") ? 1 : 0);
-    const bool hasBase = number.starts_with("0x") || number.starts_with("0o") || number.starts_with("0b");
-    return words.contains(lower) || number == ".inf" || number == ".nan"
-        || (hasAnyOf(number.substr(number.starts_with('.') ? 1 : 0, 1), "0123456789")
-            && std::ranges::count(number, '.') < 2
-            && consistsOf(number, hasBase ? "0123456789abcdefox_" : "0123456789_.:+-etz "));
 }
 
 /// No reader sees a reference, and its secret gets the quotes that it needs.
