@@ -18,8 +18,7 @@ namespace
 // Values of MemoryUse::ratio(). The rest of the memory is for reads, heartbeats and the writes of other nodes.
 constexpr double highMemory = 0.6;
 constexpr double fullMemory = 0.7;
-constexpr double maxMemoryForGrowth = 0.8;
-constexpr double maxMemoryForNewResources = 0.84;
+constexpr double maxMemoryForGrowth = 0.84;
 constexpr double maxMemoryForInstances = 0.87;
 constexpr double maxMemoryForSmallWrites = 0.9;
 
@@ -149,9 +148,7 @@ bool StorageLimits::fitsMemory(QByteArrayView client, const StorageGrowth &growt
     if (purpose == WritePurpose::ReturningInstance || growth.total <= 0)
         return ratio < maxMemoryForInstances;
     // The data may grow a little, so that a short peak of other work refuses nothing.
-    if (excess <= little)
-        return ratio < maxMemoryForNewResources;
-    return purpose == WritePurpose::Change && ratio < maxMemoryForGrowth;
+    return (excess <= little || purpose == WritePurpose::Change) && ratio < maxMemoryForGrowth;
 }
 
 std::optional<Problem> StorageLimits::check(QByteArrayView client, const StorageGrowth &growth, WritePurpose purpose)
