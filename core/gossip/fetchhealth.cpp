@@ -47,7 +47,7 @@ void FetchHealth::update(const Membership &members, const Facts &facts, Monotoni
     bool hasBetterPeer = false;
     for (const NodeId peer : members.peers()) {
         const KnownMember &member = *members.find(peer);
-        if (member.details.revision == 0 || member.details.priority == minPriority)
+        if (!member.canLead())
             continue;
         ++ready;
         if (m_failures && failedAt(peer) >= m_failures->first)

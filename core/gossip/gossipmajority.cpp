@@ -377,7 +377,7 @@ void GossipNode::Private::updateHold()
 {
     if (isCutOff()) {
         hold.noteCutOff({.heardAt = heardFromMajority(),
-                         .clusterTimeUs = wallUs + clusterOffsetUs(),
+                         .clusterTimeUs = clusterTimeUs(),
                          .heartbeat = heartbeat,
                          .isReady = isReady},
                         now);

@@ -91,7 +91,8 @@ void GossipNode::tick(MonotonicMs now, qint64 wallMicroseconds)
     if (d->hasLeft)
         return;
     d->setTime(now, wallMicroseconds);
-    d->period = d->store.grace().periodOf(std::max<qint64>(d->wallUs + clusterOffsetUs(), 0));
+    d->clusterAheadUs = d->findClusterAheadUs();
+    d->period = d->store.grace().periodOf(std::max<qint64>(d->clusterTimeUs(), 0));
     d->keepAbsentMembers();
     d->discountPause();
     d->members.advance(now);

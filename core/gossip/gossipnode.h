@@ -190,7 +190,7 @@ public:
     [[nodiscard]] Roster roster() const; ///< To be saved when it changes, which is seldom.
     [[nodiscard]] NodeId leader() const; ///< 0 while the members do not agree.
     /// Returns how far the cluster's time is ahead of this node's wall clock, in microseconds. The cluster's time is
-    /// the median of all wall clocks.
+    /// the median of all wall clocks, as of the last tick.
     [[nodiscard]] qint64 clusterOffsetUs() const;
     /// Returns since when the registry has been up without a break, as far as this node knows: the start of the live
     /// member that started first.

@@ -52,7 +52,11 @@ struct GossipNode::Private {
     void pushDeaths();
 
     // ---- The cluster's time
-    [[nodiscard]] qint64 clusterOffsetUs() const;
+    [[nodiscard]] qint64 findClusterAheadUs() const; ///< Sorts the clocks of all members.
+    [[nodiscard]] qint64 clusterTimeUs() const
+    {
+        return now * 1000 + (clusterAheadUs ? *clusterAheadUs : findClusterAheadUs());
+    }
     void restoreTime(const Roster::Time &time);
     [[nodiscard]] Roster::Time timeToSave(qint64 stepMs) const;
 
@@ -191,7 +195,8 @@ struct GossipNode::Private {
     MonotonicMs now = 0;
     qint64 wallUs = 0;
     Roster::Time savedTime; ///< From the data file.
-    std::optional<qint64> expectedAheadUs; ///< The cluster's time minus the steady clock, as savedTime suggests it.
+    std::optional<qint64> clusterAheadUs; ///< The cluster's time minus the steady clock, as of the last tick.
+    std::optional<qint64> expectedAheadUs; ///< The same, as savedTime suggests it.
     qint64 period = 0; ///< Period of the cluster's time (TombstoneGrace) at the last tick.
     std::optional<MonotonicMs> firstTick;
     MonotonicMs lastTick = 0;

@@ -57,7 +57,7 @@ qint64 medianOfMachines(const std::vector<ClockVote> &votes, std::optional<qint6
 
 qint64 GossipNode::clusterOffsetUs() const
 {
-    return d->clusterOffsetUs();
+    return d->clusterTimeUs() - d->wallUs;
 }
 
 /// Dead members count, too, until they are forgotten: if most nodes stop, a wrong clock must not win. But each
@@ -65,7 +65,7 @@ qint64 GossipNode::clusterOffsetUs() const
 ///
 /// Of two clocks in the middle, all nodes take the later one. But if this node lacks a clock, as that of a dead member
 /// after a restart, the others may see no tie. Then it takes the one that is nearer to the time that it expects.
-qint64 GossipNode::Private::clusterOffsetUs() const
+qint64 GossipNode::Private::findClusterAheadUs() const
 {
     const qint64 ownAhead = wallUs - now * 1000;
     std::vector<ClockVote> votes;
@@ -87,7 +87,7 @@ qint64 GossipNode::Private::clusterOffsetUs() const
             && !std::ranges::binary_search(votes, member->address, {}, &ClockVote::address);
     });
     const auto expected = lacksClock ? std::optional(expectedAheadUs.value_or(ownAhead)) : std::nullopt;
-    return medianOfMachines(votes, expected) - ownAhead;
+    return medianOfMachines(votes, expected);
 }
 
 /// A machine may lose its time when it is switched off, but the cluster's time does not go back.
@@ -102,8 +102,8 @@ Roster::Time GossipNode::Private::timeToSave(qint64 stepMs) const
 {
     if (std::ranges::none_of(members.all(), [](const auto &member) { return member->clock.offsetUs().has_value(); }))
         return savedTime;
-    const qint64 offsetUs = clusterOffsetUs();
-    const qint64 timeMs = std::ranges::all_of(members.all(), &KnownMember::isLive) ? 0 : (wallUs + offsetUs) / 1000;
+    const qint64 offsetUs = clusterTimeUs() - wallUs;
+    const qint64 timeMs = std::ranges::all_of(members.all(), &KnownMember::isLive) ? 0 : clusterTimeUs() / 1000;
     return {.offset = std::llround(static_cast<double>(offsetUs) / 1e6), .reached = (timeMs - timeMs % stepMs) / 1000};
 }
 

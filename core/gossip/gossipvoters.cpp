@@ -24,14 +24,13 @@ Problem badVoters(QByteArray detail)
     return {409, "bad-voters", std::move(detail)};
 }
 
-/// A member that is not ready has the lowest priority. One that has it by its setting still keeps up with the data and
-/// the voters.
+/// A member that never leads because of its setting shows its readiness by keeping up with the data and the voters.
 bool canBecomeVoter(const KnownMember &member, const Voters &voters, MonotonicMs comparedSince)
 {
     const bool keepsUp = member.comparedAt >= comparedSince
         && (!voters.wasEverDeclared() || member.voters == KnownMember::VotersState::Confirmed);
     return member.isLive() && member.details.revision != 0 && member.data == DataState::Complete
-        && member.level >= votersLevel && (member.details.priority > minPriority || keepsUp);
+        && member.level >= votersLevel && (member.canLead() || keepsUp);
 }
 
 } // namespace
@@ -68,7 +67,7 @@ std::optional<Problem> GossipNode::declareVoters(std::vector<NodeId> ids, VoterC
     if (auto problem = ids.empty() ? std::nullopt : d->checkNewVoters(ids, change))
         return problem;
 
-    const auto timeMs = static_cast<quint64>(std::max<qint64>(d->wallUs + clusterOffsetUs(), 0) / 1000);
+    const auto timeMs = static_cast<quint64>(std::max<qint64>(d->clusterTimeUs(), 0) / 1000);
     const Voters proposed = d->voters.proposing(std::move(ids), timeMs);
     if ((proposed.isDeclared() || !overrides) && !d->isMajority(proposed.completed(), &KnownMember::isLive))
         return badVoters("The live nodes would be no majority after this change: start or remove the dead ones first.");

@@ -71,6 +71,8 @@ struct KnownMember {
     MonotonicMs nextVotersNote = 0; ///< It is not asked for a note earlier.
 
     [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }
+    /// Only a member that is ready can lead. The wire format has no other sign of readiness.
+    [[nodiscard]] bool canLead() const { return details.revision != 0 && details.priority > minPriority; }
     [[nodiscard]] bool canBeReached() const { return address.port != 0; }
     /// Returns for how long it has been on its way to being forgotten.
     [[nodiscard]] MonotonicMs downMs(MonotonicMs now) const { return isLive() ? 0 : qMax(now - since - keptMs, 0); }
