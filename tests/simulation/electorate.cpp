@@ -26,6 +26,19 @@ bool hasMostOfEach(const VoterLists &lists, const NodeIds &group)
     });
 }
 
+bool haveMostOfEach(const VoterLists &lists, const std::vector<NodeIds> &disks)
+{
+    return std::ranges::all_of(lists, [&disks](const std::vector<NodeId> &list) {
+        // Copies of a data file share an id, so neither the disks nor the ids alone give the number.
+        const auto ofVoters = std::ranges::count_if(
+            disks, [&list](const NodeIds &ids) { return std::ranges::find_first_of(list, ids) != list.end(); });
+        const auto voters = std::ranges::count_if(list, [&disks](NodeId id) {
+            return std::ranges::any_of(disks, [id](const NodeIds &ids) { return ids.contains(id); });
+        });
+        return list.empty() || std::min(ofVoters, voters) * 2 > std::ssize(list);
+    });
+}
+
 void Electorate::received(const QByteArray &datagram)
 {
     Decoder header(QByteArrayView(datagram).sliced(kindOffset));

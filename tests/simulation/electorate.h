@@ -23,6 +23,8 @@ using VoterLists = std::vector<std::vector<NodeId>>;
 
 /// Returns whether a group has more than half of the voters of each list that is not empty.
 [[nodiscard]] bool hasMostOfEach(const VoterLists &lists, const NodeIds &group);
+/// Returns the same for disks that may have had several ids. No list counts a disk twice.
+[[nodiscard]] bool haveMostOfEach(const VoterLists &lists, const std::vector<NodeIds> &disks);
 
 /// The checkers' own account of which members one node must count. It follows from the datagrams that the network has
 /// delivered to the node, and from what has really happened to their senders. It is saved together with the roster, so

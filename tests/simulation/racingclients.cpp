@@ -243,21 +243,18 @@ void RacingClients::checkOnlyOne(NodeId process, const QByteArray &client, const
 void RacingClients::checkCopies(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome)
 {
     const Write &write = m_writes.at(client);
-    int disks = 0;
-    NodeIds holders;
+    std::vector<NodeIds> holders; // Each disk, with the ids that it may have had.
     for (int number = 0; number < m_cluster.size(); ++number) {
         const SimulatedNode &other = m_cluster.node(number);
         const RecordPointer held = other.store().findIncludingTombstone(outcome.record->path());
         // A disk that was lost meanwhile may have had it.
         if (other.fileReplacedAt() >= write.begun)
-            holders.insert(other.ids().begin(), other.ids().end());
+            holders.emplace_back(other.ids().begin(), other.ids().end());
         else if (held && held->version() >= outcome.record->version())
-            holders.insert({other.id(), write.ids.contains(number) ? write.ids.at(number) : other.id()});
-        else
-            continue;
-        ++disks;
+            holders.push_back({other.id(), write.ids.contains(number) ? write.ids.at(number) : other.id()});
     }
-    if (!hasMostOfEach(write.voters, holders) && !hasMostOfEach(node.voterLists(), holders))
+    const qint64 disks = std::ssize(holders);
+    if (!haveMostOfEach(write.voters, holders) && !haveMostOfEach(node.voterLists(), holders))
         violated(client, "is not on the disks of most voters");
     if (outcome.copies < write.required || disks < outcome.copies)
         violated(client,

@@ -4,6 +4,7 @@
 // Needs: long cores=0.5
 
 #include "cluster.h"
+#include "electorate.h"
 #include "mutantsearch.h"
 #include "schedulefile.h"
 #include "simulation.h"
@@ -39,6 +40,14 @@ class TestOneMajority : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void theCheckerCountsADiskWithTwoIdsOnce()
+    {
+        const VoterLists lists{{NodeId{1}, NodeId{2}, NodeId{3}}};
+        QVERIFY(!haveMostOfEach(lists, {{NodeId{1}, NodeId{2}}}));
+        QVERIFY(!haveMostOfEach(lists, {{NodeId{1}}, {NodeId{1}}}));
+        QVERIFY(haveMostOfEach(lists, {{NodeId{1}}, {NodeId{1}, NodeId{2}}}));
+    }
+
     void promisesAreKeptThroughSwarms_data() { addRowsForVoters(); }
     void promisesAreKeptThroughSwarms()
     {
