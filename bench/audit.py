@@ -11,7 +11,7 @@ from statistics import median
 
 from commandline import main_with_baseline
 from measure import repeat_warm
-from production import CONNECTIONS, TURN, AuditedNesoid, use_limited_token
+from protected import CONNECTIONS, TURN, AuditedNesoid, use_limited_token
 from scenarios import prepare_writes, requests_file
 from servers import BenchError, NesoidWithTls
 

@@ -9,8 +9,7 @@ import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
-from files import SOURCE
-from prerequisites import build_nesoid, find_programs
+from prerequisites import SOURCE, build_nesoid, find_programs
 from progress import Progress
 from servers import BenchError
 

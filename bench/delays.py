@@ -21,11 +21,9 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from api import Request
-from prerequisites import build_nesoid
+from prerequisites import SOURCE, build_nesoid
 from progress import Progress
 from servers import BenchError, Nesoid
-
-SOURCE = Path(__file__).resolve().parent.parent
 
 
 class Node(Nesoid):

@@ -20,11 +20,10 @@ from statistics import median, quantiles
 
 from api import Request
 from measure import busy_cores, repeat_many, write_requests
-from prerequisites import build_nesoid, find_programs
+from prerequisites import SOURCE, build_nesoid, find_programs
 from progress import Progress
 from servers import BenchError, Nesoid
 
-SOURCE = Path(__file__).resolve().parent.parent
 WRITES = 41
 ROUNDS = 9
 EDITS = 11

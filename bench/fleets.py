@@ -21,7 +21,6 @@ from functools import partial
 from pathlib import Path
 
 import machine
-from files import SOURCE
 from fleet import sizing, table
 from fleet.cluster import Build
 from fleet.heartbeatrows import Peer
@@ -29,6 +28,7 @@ from fleet.meter import Figures, describe
 from fleet.soak import Soak
 from fleet.tlswire import GROUPS
 from fleet.trial import Trial, attempt
+from prerequisites import SOURCE
 from progress import Progress
 from servers import Consul, EtcdV3
 

@@ -22,8 +22,8 @@ import machine
 from api import Request
 from clusters import LIMIT, eventually
 from commandline import main
-from files import SOURCE
 from measure import busy_cores, load, repeat_one, steady_writes
+from prerequisites import SOURCE
 from servers import BenchError, Consul, Nesoid, Server
 
 INSTANCES = 1000

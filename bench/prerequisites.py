@@ -11,6 +11,7 @@ from pathlib import Path
 from progress import Progress
 from servers import BenchError
 
+SOURCE = Path(__file__).resolve().parent.parent
 # By program
 PACKAGES = {"wrk": "wrk", "openssl": "openssl", "curl": "curl", "etcd": "etcd-server", "nginx": "nginx-light",
             "redis-server": "redis-server", "dnsperf": "dnsperf", "dnsmasq": "dnsmasq-base"}

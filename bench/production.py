@@ -4,60 +4,26 @@
 
 """Compares one node with HTTPS, tokens and an audit log with one Consul server with HTTPS and ACLs."""
 
-import json
 import shutil
 import sys
-from contextlib import ExitStack, closing, nullcontext, suppress
+from contextlib import ExitStack, closing, nullcontext
 from pathlib import Path
 from statistics import median
 
 import machine
-from api import Request
 from clusters import LIMIT, eventually
 from commandline import main
 from documents import application, compact
-from files import SOURCE
 from measure import busy_cores, repeat_warm, write_requests
-from scenarios import PUT_SIZE, check_write, prepare_writes, requests_file
-from servers import BenchError, ConsulWithTls, NesoidWithTls
+from prerequisites import SOURCE
+from protected import CONNECTIONS, PATH, TURN, AuditedNesoid, Contender, use_limited_token
+from scenarios import PUT_SIZE, prepare_writes, requests_file
+from servers import BenchError, ConsulWithTls
 from watchers import WATCHERS, allow_enough_files, is_quiet
 
-CONNECTIONS = 64
 WARM_UP = 2  # seconds, for the handshakes
-TURN = 2  # seconds
 MIN_RATIOS = {"reads": 2.8, "writes": 4.0}
 MAX_MEMORY_RATIO = 0.25
-PATH = "app/check"  # of check_write()
-
-Contender = NesoidWithTls | ConsulWithTls
-
-
-class AuditedNesoid(NesoidWithTls):
-    def command(self) -> list[str]:
-        return [*super().command(), "--audit-log", str(self.folder / "audit.log")]
-
-
-def use_limited_token(server: Contender) -> None:
-    """Replaces the administrator's token by one that may only read and write applications."""
-    def create(method: str, path: str, **fields: object) -> dict[str, str]:
-        return dict(json.loads(server.ask(Request(method, path, json.dumps(fields).encode(), "application/json"))))
-
-    def creates_policy() -> bool:
-        with suppress(BenchError):
-            return bool(create("PUT", "/v1/acl/policy", Name="bench", Rules='key_prefix "app/" { policy = "write" }'))
-        return False
-
-    if isinstance(server, ConsulWithTls):
-        eventually("Consul's ACLs are ready", creates_policy, 0.1)
-        secret = create("PUT", "/v1/acl/token", Policies=[{"Name": "bench"}])["SecretID"]
-    else:
-        secret = create("PUT", "/tokens/bench", name="bench", allow={"/app": "write"})["token"]
-    server.fields = {"Authorization": f"Bearer {secret}"}
-    check_write(server)
-    with closing(server.connect(LIMIT)) as connection:
-        connection.request("GET", server.api.get(PATH).path)
-        if connection.getresponse().status not in (401, 403):
-            raise BenchError(f"{server.title} does not require a token.")
 
 
 def measure_watchers(server: Contender, count: int) -> tuple[float, float]:

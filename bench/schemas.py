@@ -19,9 +19,9 @@ from statistics import median, quantiles
 from threading import Event
 
 from api import Request
-from files import SOURCE, new_node
+from files import new_node
 from measure import KeptConnection, busy_cores, repeat_many, write_requests
-from prerequisites import build_nesoid, find_programs
+from prerequisites import SOURCE, build_nesoid, find_programs
 from progress import Progress
 from servers import BenchError, Nesoid
 
