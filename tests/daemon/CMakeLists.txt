@@ -37,6 +37,6 @@ if(NOT NESOI_LIBSYSTEMD)
     set_tests_properties(tst_systemd PROPERTIES DISABLED ON)
 endif()
 
-add_executable(bench-hooksender EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/bench/hooksender.cpp)
+add_executable(bench-hooksender EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/bench/support/hooksender.cpp)
 nesoi_target(bench-hooksender)
 target_link_libraries(bench-hooksender PRIVATE nesoi-daemon)

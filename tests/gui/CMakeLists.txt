@@ -35,9 +35,9 @@ target_link_libraries(nesoi-screenshots PRIVATE nesoi-console-test-support nesoi
 
 # The speed limits of the console (bench/README.md).
 add_executable(bench-console EXCLUDE_FROM_ALL
-    ${PROJECT_SOURCE_DIR}/bench/console.cpp ${PROJECT_SOURCE_DIR}/bench/paintwatch.cpp)
+    ${PROJECT_SOURCE_DIR}/bench/limits/console/console.cpp ${PROJECT_SOURCE_DIR}/bench/limits/console/paintwatch.cpp)
 nesoi_target(bench-console)
 target_link_libraries(bench-console PRIVATE nesoi-console-test-support)
-add_executable(bench-console-parts EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/bench/consoleparts.cpp)
+add_executable(bench-console-parts EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/bench/limits/console/consoleparts.cpp)
 nesoi_target(bench-console-parts)
 target_link_libraries(bench-console-parts PRIVATE nesoi-console-test-support)

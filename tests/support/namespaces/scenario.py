@@ -32,5 +32,5 @@ class Scenario(unittest.TestCase):
         print(f"    {text}", flush=True)
 
     def report_time(self, what: str, seconds: float) -> None:
-        """Logs a time. Its limit is in bench/faults.py, because tests must pass on a busy machine."""
+        """Logs a time. Its limit is in bench/limits/faults.py, because tests must pass on a busy machine."""
         self.report(f"{what} after {seconds:.2f} s")
