@@ -21,6 +21,7 @@ from functools import partial
 from pathlib import Path
 
 from support import machine
+from support.commandline import add_smoke_test_option
 from support.fleet import sizing, table
 from support.fleet.cluster import Build
 from support.fleet.heartbeatrows import Peer
@@ -66,12 +67,18 @@ class Run:
 
 def run_table(run: Run) -> int:
     arguments = run.arguments
-    contenders: dict[str, Build | Peer] = {table.NEW: run.build, table.BASELINE: Build(arguments.baseline, True)}
+    contenders: dict[str, Build | Peer] = {table.NEW: run.build}
+    if arguments.baseline:
+        contenders[table.BASELINE] = Build(arguments.baseline, True)
     if etcd := shutil.which(arguments.etcd):
         contenders |= {table.ETCD: Peer(EtcdV3, os.path.abspath(etcd)),
                        table.ETCD_SPREAD: Peer(EtcdV3, os.path.abspath(etcd), is_spread=True)}
     if consul := shutil.which(arguments.consul):
         contenders[table.CONSUL] = Peer(Consul, os.path.abspath(consul))
+    missing = {"etcd", "consul"} & set(arguments.only) - {ONLY[name] for name in contenders}
+    if missing and arguments.smoke_test:
+        print(f"There is no {' and no '.join(sorted(missing))}. Use scripts/other-programs.", file=sys.stderr)
+        return 2
     results: dict[str, table.Results] = {
         key: {name: "It has not run." for name in table.ROWS[key].contenders} for key in arguments.rows}
     cells = [(key, name) for key in results for name in results[key]
@@ -88,7 +95,7 @@ def run_table(run: Run) -> int:
             run.save(rows=results)
     finally:
         table.print_table(results)
-    if any(isinstance(results[key][name], str) for key, name in cells if name in table.BUILDS):
+    if any(isinstance(results[key][name], str) for key, name in cells if name in table.BUILDS or arguments.smoke_test):
         return 2
     return int(any(table.ROWS[key].must.judge(results[key]) is False for key in results))
 
@@ -149,10 +156,11 @@ def parse_arguments() -> argparse.Namespace:
     common.add_argument("--floors", action="store_true", help="give all services of the build a floor")
     common.add_argument("--work", metavar="DIR", type=Path, default=SOURCE / "build",
                         help="keep the data in a temporary folder below DIR, on a real disk (default: build)")
+    add_smoke_test_option(common)
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     modes = parser.add_subparsers(dest="mode", required=True)
     rows = modes.add_parser("table", parents=[common], help="nine kinds of work, beside 0.2.0, etcd and Consul")
-    rows.add_argument("baseline", type=build_folder, help="a release build of 0.2.0")
+    rows.add_argument("baseline", type=build_folder, nargs="?", help="a release build of 0.2.0")
     add_list(rows, "--rows", list(table.ROWS))
     add_list(rows, "--only", list(dict.fromkeys(ONLY.values())))
     rows.add_argument("--minutes", type=float, default=60, help="leave out what does not fit into this time")
@@ -193,9 +201,10 @@ def main() -> int:
         signal.signal(number, lambda received, _frame: sys.exit(128 + received))
     with tempfile.TemporaryDirectory(prefix="bench-", dir=arguments.work) as work:
         try:
-            return int(arguments.run(Run(arguments, Path(work).resolve())))
+            status = int(arguments.run(Run(arguments, Path(work).resolve())))
         except KeyboardInterrupt:
             return 130
+    return 0 if status == 1 and arguments.smoke_test else status
 
 
 if __name__ == "__main__":

@@ -4,11 +4,8 @@
 
 """Measures what a YAML file costs beside the same data as JSON, what setting one value costs beside storing the file,
 how long other clients wait meanwhile, and an ordinary PUT beside another nesoid.
-
-Exit status: 0 if all requirements are met, 1 otherwise.
 """
 
-import argparse
 import json
 import sys
 import tempfile
@@ -19,9 +16,8 @@ from pathlib import Path
 from statistics import median, quantiles
 
 from support.api import Request
+from support.commandline import main_with_baseline
 from support.measure import busy_cores, repeat_many, write_requests
-from support.prerequisites import SOURCE, build_nesoid, find_programs
-from support.progress import Progress
 from support.servers import BenchError, Nesoid
 
 WRITES = 41
@@ -186,28 +182,19 @@ def measure_put(program: str, baseline: str, work: str, load: str) -> bool:
     return show(f"PUT/s of this and the baseline, {load}", rate, base, f"≥ {1 - NOISE}", rate >= (1 - NOISE) * base)
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--nesoid", type=Path, help="measure this nesoid (default: build the release preset)")
-    parser.add_argument("--baseline", type=Path, help="compare ordinary writes and delays with this nesoid")
-    arguments = parser.parse_args()
-    progress = Progress()
-    find_programs(["wrk"], progress)
-    program = str(arguments.nesoid.resolve()) if arguments.nesoid else build_nesoid(SOURCE, progress)
-    (SOURCE / "build").mkdir(exist_ok=True)
+def run(nesoid: str, baseline: str | None, folder: Path, is_quick: bool) -> bool:
     print("| Compared | First | Second | Ratio | Must |\n|---|---:|---:|---:|---|")
     results = []
-    for load in ("idle", "busy"):
-        with tempfile.TemporaryDirectory(dir=SOURCE / "build") as work:
-            with busy_cores() if load == "busy" else nullcontext():
-                results += measure_files(program, work, load)
-                results += measure_edits(program, work, load)
-                results += measure_delays(program, work, load)
-                if arguments.baseline:
-                    measure_delays(str(arguments.baseline.resolve()), work, f"{load}, of the baseline")
-                    results.append(measure_put(program, str(arguments.baseline.resolve()), work, load))
-    return 0 if all(results) else 1
+    for load in ("idle",) if is_quick else ("idle", "busy"):
+        with tempfile.TemporaryDirectory(dir=folder) as work, busy_cores() if load == "busy" else nullcontext():
+            results += measure_files(nesoid, work, load)
+            results += measure_edits(nesoid, work, load)
+            results += measure_delays(nesoid, work, load)
+            if baseline:
+                measure_delays(baseline, work, f"{load}, of the baseline")
+                results.append(measure_put(nesoid, baseline, work, load))
+    return all(results)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main_with_baseline(__doc__, run, ["wrk"]))

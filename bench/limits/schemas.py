@@ -2,12 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Measures a write of 10 kB with and without a schema, and how much hostile checks delay other clients.
+"""Measures a write of 10 kB with and without a schema, and how much hostile checks delay other clients."""
 
-Exit status: 0 if all requirements are met, 1 otherwise.
-"""
-
-import argparse
 import json
 import sys
 import tempfile
@@ -20,9 +16,8 @@ from threading import Event
 
 from files import new_node
 from support.api import Request
+from support.commandline import main
 from support.measure import KeptConnection, busy_cores, repeat_many, write_requests
-from support.prerequisites import SOURCE, build_nesoid, find_programs
-from support.progress import Progress
 from support.servers import BenchError, Nesoid
 
 SIZE = 10_000
@@ -133,24 +128,16 @@ def measure_hostile(node: Nesoid, load: str) -> None:
         show(f"p99 of a {what} with and without hostile checks, {load}", [pair])
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--nesoid", type=Path, help="measure this nesoid (default: build the release preset)")
-    arguments = parser.parse_args()
-    progress = Progress()
-    find_programs(["wrk"], progress)
-    program = str(arguments.nesoid.resolve()) if arguments.nesoid else build_nesoid(SOURCE, progress)
-    (SOURCE / "build").mkdir(exist_ok=True)
+def run(nesoid: str, folder: Path, is_quick: bool) -> bool:
     print("| Compared | First, ms | Second, ms | Ratio | Must |\n|---|---:|---:|---:|---|")
     results = []
-    for load in ("idle", "busy"):
-        with tempfile.TemporaryDirectory(dir=SOURCE / "build") as work:
-            node = new_node(program, work)
-            with node, busy_cores() if load == "busy" else nullcontext():
+    for load in ("idle",) if is_quick else ("idle", "busy"):
+        with tempfile.TemporaryDirectory(dir=folder) as work:
+            with new_node(nesoid, work) as node, busy_cores() if load == "busy" else nullcontext():
                 results += measure_writes(node, work, load)
                 measure_hostile(node, load)
-    return 0 if all(results) else 1
+    return all(results)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(__doc__, run, ["wrk"]))

@@ -36,6 +36,12 @@ def main_with_baseline(description: str, measure: Callable[[str, str | None, Pat
                 lambda nesoid, work, arguments: measure(nesoid, arguments.baseline, work, arguments.quick))
 
 
+def add_smoke_test_option(parser: argparse.ArgumentParser) -> None:
+    """Python also exits with 1 after an exception, so a caller cannot simply ignore this status."""
+    parser.add_argument("--smoke-test", action="store_true",
+                        help="fail only if something cannot be measured, and not for a missed requirement")
+
+
 def client_of(nesoid: str) -> str:
     """Returns the nesoi that belongs to a nesoid: in the same folder, or in the same build."""
     for client in Path(nesoid).with_name("nesoi"), Path(nesoid).parents[1] / "client" / "nesoi":
@@ -56,6 +62,7 @@ def _make_parser(description: str) -> argparse.ArgumentParser:
     parser.add_argument("--nesoid", type=_existing_program,
                         help="measure this nesoid (default: build the release preset)")
     parser.add_argument("--quick", action="store_true", help="shorter and less exact")
+    add_smoke_test_option(parser)
     return parser
 
 
@@ -68,7 +75,7 @@ def _run(parser: argparse.ArgumentParser, programs: list[str], targets: tuple[st
         nesoid = arguments.nesoid or build_nesoid(SOURCE, progress, *targets)
         (SOURCE / "build").mkdir(exist_ok=True)
         with tempfile.TemporaryDirectory(dir=SOURCE / "build") as work:
-            return 0 if measure(nesoid, Path(work), arguments) else 1
+            return 0 if measure(nesoid, Path(work), arguments) or arguments.smoke_test else 1
     except BenchError as error:
         print(f"{parser.prog}: {error}", file=sys.stderr)
         return 2
