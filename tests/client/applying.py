@@ -11,10 +11,9 @@ import subprocess
 import threading
 from collections.abc import Callable
 
+from support.client.nodes import OldNode
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest
-
-from .bare_files import OldNode
 
 SHOP = "/app/shop"
 SCHEMA = "/app/shop/schema"

@@ -10,22 +10,12 @@ import subprocess
 import threading
 import tty
 
+from support.client.nodes import OldNode
 from support.needs import needs
 from support.processes import LIMIT, ClientTest, clean_environment
 
 SHOP = "/app/shop"
 CONFIG = "/app/shop/config"
-
-
-class OldNode(http.server.BaseHTTPRequestHandler):
-    """Responds as version 0.1.0 does to a path that it does not know."""
-
-    def do_GET(self):
-        self.send_response_only(404)
-        self.end_headers()
-        self.wfile.write(b'{"detail": "Nothing is here; the paths are /app/NAME", "status": 404}')
-
-    do_PUT = do_GET
 
 
 @needs("long")

@@ -11,11 +11,10 @@ import subprocess
 import threading
 from collections.abc import Callable
 
+from support.client.screen import Screen
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest, Node, free_port
-
-from .screen import Screen
 
 
 class CompletionTest(ClientTest):

@@ -5,10 +5,9 @@
 
 import json
 
+from support.client.setups import SetupTest
 from support.needs import needs
 from support.patience import eventually
-
-from .setup import SetupTest
 
 
 @needs("long")

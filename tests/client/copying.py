@@ -6,10 +6,9 @@
 import contextlib
 import json
 
+from support.client.changes import CONFIG, SCHEMA, SHOP, ChangeTest
+from support.client.secret_commands import FILE, SecretTest
 from support.versions import short_name
-
-from .changes import CONFIG, SCHEMA, SHOP, ChangeTest
-from .secret_commands import FILE, SecretTest
 
 COPY = "/app/store"
 RULES = {"properties": {"pool": {"maximum": 100}, "pin": {"writeOnly": True}}}

@@ -6,11 +6,10 @@
 import contextlib
 import http.client
 
+from support.client.running import SHOP, RunTest, put_file
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
-
-from .running import SHOP, RunTest, put_file
 
 # Each has the value 1.10 for the variable S_DB_V.
 FILES = {

@@ -5,11 +5,10 @@
 
 import signal
 
+from support.client.fragile import PATIENT, FragileTest
+from support.client.running import SHOP, put_file
 from support.needs import needs
 from support.patience import eventually
-
-from .fragile import PATIENT, FragileTest
-from .running import SHOP, put_file
 
 MAIN = "/app/main"
 PAIR = "--app shop=part --app main=main"

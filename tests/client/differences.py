@@ -6,7 +6,6 @@
 import configparser
 import contextlib
 import http.client
-import io
 import json
 import os
 import random
@@ -15,11 +14,12 @@ import subprocess
 import tomllib
 from collections.abc import Callable
 
+from support.client.readers import JAVA_READER, read_ini
+from support.client.restores import RestoreTest
 from support.needs import needs, optional_module
 from support.processes import LIMIT, Node
 
 from .applying import FolderTest
-from .restoring import RestoreTest
 
 yaml = optional_module("yaml")
 
@@ -50,30 +50,6 @@ INSERTS = [" ", " ", " ", "\n", "\n", "\t", "\r", "\f", "\\", "#", " # c", ";", 
            "\u2028", "\xa0", "\ufeff", "\n# c\n", "\n\\\n"]
 ENCODINGS = ["utf-8"] * 20 + ["utf-8-sig", "utf-16", "latin-1"]
 
-JAVA_READER = """
-import java.io.*;
-import java.util.*;
-
-public class Read {
-    public static void main(String[] arguments) throws IOException {
-        for (Scanner input = new Scanner(System.in); input.hasNextLine(); System.out.println()) {
-            byte[] bytes = HexFormat.of().parseHex(input.nextLine());
-            for (String charset : List.of("ISO-8859-1", "UTF-8")) {
-                try {
-                    Properties values = new Properties();
-                    values.load(new StringReader(new String(bytes, charset)));
-                    new TreeMap<>(values).forEach((key, value) -> System.out.print(
-                        Arrays.toString((key + "\\0" + value).chars().toArray())));
-                } catch (IllegalArgumentException error) {
-                    System.out.print("refused");
-                }
-                System.out.print(";");
-            }
-        }
-    }
-}
-"""
-
 
 def store(node: Node, application: str, data: bytes, file_format: str) -> bool:
     """Returns whether the node accepts a file."""
@@ -81,12 +57,6 @@ def store(node: Node, application: str, data: bytes, file_format: str) -> bool:
         connection.request("PUT", f"/app/{application}/config?format={file_format}", data,
                            {"Authorization": f"Bearer {node.token}"} if node.token else {})
         return connection.getresponse().status < 300
-
-
-def read_ini(data: bytes, **options: object) -> object:
-    parser = configparser.ConfigParser(interpolation=None, allow_no_value=True, **options)
-    parser.read_file(io.StringIO(data.decode(), newline=None))
-    return [(name, list(section.items())) for name, section in parser.items()]
 
 
 READERS: dict[str, list[Callable[[bytes], object]]] = {

@@ -5,11 +5,10 @@
 
 import json
 
+from support.client.changes import CONFIG, SCHEMA, SHOP
+from support.client.policies import EMERGENCY, PolicyTest
+from support.client.rollouts import DIFFERENCE
 from support.needs import needs
-
-from .changes import CONFIG, SCHEMA, SHOP
-from .protecting import EMERGENCY, PolicyTest
-from .rolling_out import DIFFERENCE
 
 END = "Nothing is written, because this is a dry run.\n"
 SET = ("set", SHOP, "pool.max=2000")

@@ -8,13 +8,12 @@ import signal
 import struct
 from pathlib import Path
 
+from support.client.fragile import FILE, PATIENT
+from support.client.reloading import RELOAD, RESTART, USUAL, ReloadTest
+from support.client.running import AS_USER, GROUP, SHOP, process_status
 from support.clocks import fast_clock
-from support.needs import needs
+from support.needs import USER, needs
 from support.patience import eventually
-
-from .fragile import FILE, PATIENT
-from .reloading import RELOAD, RESTART, USUAL, ReloadTest
-from .running import AS_USER, GROUP, SHOP, USER, process_status
 
 OTHER = "--app other=other"
 ONCE = f"nesoi run {FILE} -- cat shop.json"

@@ -5,8 +5,8 @@
 
 import json
 
-from .changes import SHOP, ChangeTest
-from .running import put_file
+from support.client.changes import SHOP, ChangeTest
+from support.client.running import put_file
 
 
 class LayersTest(ChangeTest):

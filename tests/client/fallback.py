@@ -5,11 +5,10 @@
 
 import signal
 
+from support.client.fragile import FILE, HASTY, PATIENT, RELOADED, RESTARTED, FragileTest
+from support.client.running import SHOP, await_end
 from support.needs import needs
 from support.patience import eventually
-
-from .fragile import FILE, HASTY, PATIENT, RELOADED, RESTARTED, FragileTest
-from .running import SHOP, await_end
 
 
 class Fallback(FragileTest):

@@ -8,9 +8,8 @@ import socket
 import stat
 import struct
 
-from support.needs import needs
-
-from .running import AS_USER, GROUP, SHOP, USER, RunTest
+from support.client.running import AS_USER, GROUP, SHOP, RunTest
+from support.needs import USER, needs
 
 WRITE = "nesoi run --app shop=file -- cat file"
 

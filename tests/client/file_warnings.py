@@ -13,11 +13,10 @@ import subprocess
 import sys
 import urllib.parse
 
+from support.client.running import SHOP, RunTest
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
-
-from .running import SHOP, RunTest
 
 CONFIG = f"{SHOP}/config"
 OCTAL = "Line 2 (min): Nesoi reads 10 (YAML 1.2), but YAML 1.1 (PyYAML, Spring) gives 8."

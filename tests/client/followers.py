@@ -11,10 +11,10 @@ import signal
 import subprocess
 import threading
 
+from support.client.nodes import ChoiceTest, naming
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, Client, Node, clean_environment
 
-from .node_choice import ChoiceTest, Versions, naming
 from .templates import NAMES, add_host
 
 ALIVE = "/srv/shop?alive=true"
@@ -44,7 +44,6 @@ class Recorder(http.server.BaseHTTPRequestHandler):
 
 class Followers(ChoiceTest):
     parent_folder = MEMORY
-    copy_of = Versions.copy_of
 
     def setUp(self):
         super().setUp()

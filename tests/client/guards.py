@@ -8,14 +8,13 @@ import json
 import sqlite3
 from pathlib import Path
 
+from support.client.changes import CONFIG, SHOP
+from support.client.policies import EMERGENCY, PolicyTest
+from support.client.rollouts import NEVER, NEW, OLD, ROLLOUT
 from support.jwts import Key
 from support.needs import needs
 from support.patience import eventually
 from support.rollouts import ask
-
-from .changes import CONFIG, SHOP
-from .protecting import EMERGENCY, PolicyTest
-from .rolling_out import NEVER, NEW, OLD, ROLLOUT
 
 URGENT = ("--urgent", "--reason", "outage")
 UP, DOWN = "rate(up[{{elapsed}}])", "rate(down[{{elapsed}}])"

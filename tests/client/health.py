@@ -5,12 +5,11 @@
 
 import json
 
+from support.client.candidates import HOST, ROLLOUT
+from support.client.fragile import FILE, HASTY, PATIENT, FragileTest
+from support.client.running import SHOP, await_end
 from support.patience import eventually
 from support.processes import free_port
-
-from .candidates import HOST, ROLLOUT
-from .fragile import FILE, HASTY, PATIENT, FragileTest
-from .running import SHOP, await_end
 
 
 class CheckCommand(FragileTest):

@@ -3,11 +3,10 @@
 
 """What nesoi run reports about a failing health check, and how nesoi shows it."""
 
+from support.client.screen import Screen
 from support.patience import eventually
 from support.policies import PolicyTest
 from support.processes import Client, free_port
-
-from .screen import Screen
 
 
 class HealthReports(PolicyTest):

@@ -6,16 +6,15 @@
 import json
 import re
 
+from support.client.changes import SCHEMA, SHOP, ChangeTest
+from support.client.nodes import Proxy, naming
+from support.client.policies import PolicyTest
+from support.client.rollouts import NEVER
+from support.client.screen import Screen
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
 from support.versions import short_name
-
-from .changes import SCHEMA, SHOP, ChangeTest
-from .node_choice import Proxy, naming
-from .protecting import PolicyTest
-from .rolling_out import NEVER
-from .screen import Screen
 
 
 class OldNode(Proxy):

@@ -9,11 +9,10 @@ import http.server
 import json
 import threading
 
+from support.client.changes import SHOP, ChangeTest
+from support.client.policies import PolicyTest
 from support.patience import eventually
 from support.processes import LIMIT, free_port
-
-from .changes import SHOP, ChangeTest
-from .protecting import PolicyTest
 
 HOOK = f"{SHOP}/web-hooks/mine"
 SECRET = "a secret that is long enough"

@@ -5,12 +5,11 @@
 
 import signal
 
+from support.client.candidates import HOST
+from support.client.fragile import FILE, HASTY, PATIENT, RESTARTED, FragileTest
+from support.client.running import SHOP
 from support.needs import needs
 from support.patience import eventually
-
-from .candidates import HOST
-from .fragile import FILE, HASTY, PATIENT, RESTARTED, FragileTest
-from .running import SHOP
 
 HEALTH = f"{HOST}/health"
 SIDECAR = "nesoi run --srv shop/web1 --ttl 2"

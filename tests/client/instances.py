@@ -5,29 +5,19 @@
 
 import json
 
+from support.client.changes import SCHEMA, SHOP, application
+from support.client.nodes import WithoutInstances, naming
+from support.client.policies import EMERGENCY, PolicyTest
+from support.client.rollouts import NEVER, OLD, RolloutTest
+from support.client.screen import Screen
+from support.client.secret_commands import SecretTest
 from support.needs import needs
 from support.processes import free_port
 from support.versions import short_name
 
-from .changes import SCHEMA, SHOP
-from .node_choice import Proxy, naming
-from .patches import application
-from .protecting import EMERGENCY, PolicyTest
-from .rolling_out import NEVER, OLD, RolloutTest
-from .screen import Screen
-from .secret_commands import SecretTest
-
 UNKNOWN = "2020-01-01 00:00:00.000000"
 CRASH = "The program exited with exit code 7."
 START = "--rollout", "--no-wait", "--bake", 0, "--timeout", NEVER
-
-
-class WithoutInstances(Proxy):
-    """Makes a node respond like one of 0.4.0, which does not know the route."""
-
-    def do_GET(self):
-        self.path = self.path.replace("/instances", "/unknown")
-        super().do_GET()
 
 
 class Instances(RolloutTest):

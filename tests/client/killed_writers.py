@@ -8,9 +8,8 @@ import os
 import signal
 from pathlib import Path
 
+from support.client.running import RunTest, await_state
 from support.processes import Client
-
-from .running import RunTest, await_state
 
 
 class KilledWriters(RunTest):

@@ -6,12 +6,11 @@
 import json
 from pathlib import Path
 
+from support.client.fragile import FILE, PATIENT, RESTARTED, SCRIPT, FragileTest
+from support.client.running import SHOP
 from support.needs import needs
 from support.patience import eventually
 from support.processes import Client
-
-from .fragile import FILE, PATIENT, RESTARTED, SCRIPT, FragileTest
-from .running import SHOP
 
 TEMPLATE = "--template in=shop.json"
 

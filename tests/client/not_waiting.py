@@ -7,8 +7,8 @@ import contextlib
 import json
 import sqlite3
 
-from .changes import SCHEMA, SHOP
-from .rolling_out import NEVER, NEW, OLD, RolloutTest
+from support.client.changes import SCHEMA, SHOP
+from support.client.rollouts import NEVER, NEW, OLD, RolloutTest
 
 NO_WAIT = ("--rollout", "--no-wait", "--bake", 0, "--timeout", NEVER)
 

@@ -7,13 +7,13 @@ import fcntl
 import os
 import signal
 
-from support.needs import needs
+from support.client.fragile import FILE, PATIENT
+from support.client.reloading import RELOAD
+from support.client.running import AS_USER, RunTest, await_state
+from support.needs import USER, needs
 from support.patience import eventually
 
 from .edited_files import EditTest
-from .fragile import FILE, PATIENT
-from .reloading import RELOAD
-from .running import AS_USER, USER, RunTest, await_state
 
 ROLE = "--srv shop/a --elect --role-file"
 

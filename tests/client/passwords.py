@@ -17,11 +17,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+from support.client.secret_delivery import DeliveryTest
 from support.fetched import node_modules
 from support.needs import needs
 from support.processes import LIMIT, MEMORY
-
-from .secret_delivery import SecretTest
 
 SIMPLE = string.ascii_letters + string.digits + "-_"
 KNOWN = ["ab$cd", "it's$5x", "it's$", 'a"b', "a`b", "a\\\\b", "a\\", "a${HOME}b", "${a:b}", "Xk3#9f", "Xk3;9fLq",
@@ -71,7 +70,7 @@ def make_cases(name: str, count: int) -> list[tuple[str, str]]:
     return cases
 
 
-class Passwords(SecretTest):
+class Passwords(DeliveryTest):
     parent_folder = MEMORY
 
     def warning_of_put(self, path: str, text: str) -> str:

@@ -5,8 +5,8 @@
 
 import re
 
-from .changes import SHOP, ChangeTest
-from .instances import WithoutInstances
+from support.client.changes import SHOP, ChangeTest
+from support.client.nodes import WithoutInstances
 
 
 class PatchNotes(ChangeTest):

@@ -13,15 +13,14 @@ import re
 import subprocess
 import sys
 import tomllib
+import yaml
 from pathlib import Path
 
-import yaml
-
+from support.client.nodes import naming
 from support.fetched import node_modules
 from support.needs import needs
 from support.processes import LIMIT, MEMORY
 
-from .node_choice import naming
 from .patches import PatchTest
 
 CASES = 150

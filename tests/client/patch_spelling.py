@@ -3,10 +3,10 @@
 
 """The spelling that is stored beside a patch: when there is one, who sees it, and what other writes do with it."""
 
+from support.client.changes import SCHEMA, SHOP, application
 from support.needs import needs
 
-from .changes import SCHEMA, SHOP
-from .patches import PatchTest, application
+from .patches import PatchTest
 
 
 @needs("long")

@@ -7,17 +7,12 @@ import json
 import re
 import subprocess
 
+from support.client.changes import SCHEMA, SHOP, ChangeTest, application
+from support.client.policies import EMERGENCY, PolicyTest
+from support.client.rollouts import NEVER, NEW, OLD
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
-
-from .changes import SCHEMA, SHOP, ChangeTest
-from .protecting import EMERGENCY, PolicyTest
-from .rolling_out import NEVER, NEW, OLD
-
-
-def application(format_name: str, text: str, **patches: object) -> dict:
-    return {"name": "shop", "config_file": {"nesoi_file": 1, "format": format_name, "text": text}, "for": patches}
 
 
 class PatchTest(ChangeTest):

@@ -7,10 +7,9 @@ import os
 import signal
 import sys
 
+from support.client.running import AS_USER, SHOP, RunTest, await_end, await_state, process_status
 from support.needs import needs
 from support.processes import is_running
-
-from .running import AS_USER, SHOP, RunTest, await_end, await_state, process_status
 
 
 @needs("long")

@@ -7,12 +7,11 @@ import json
 import os
 import subprocess
 
+from support.client.changes import SHOP
+from support.client.policies import EMERGENCY, PolicyTest
+from support.client.rollouts import NEW, OLD
 from support.needs import needs
 from support.processes import LIMIT, clean_environment
-
-from .changes import SHOP
-from .protecting import EMERGENCY, PolicyTest
-from .rolling_out import NEW, OLD
 
 PROD = '[environments.prod]\nfolders = ["base"]\n'
 

@@ -5,9 +5,8 @@
 
 import subprocess
 
+from support.client.changes import SHOP, ChangeTest
 from support.processes import LIMIT, clean_environment
-
-from .changes import SHOP, ChangeTest
 
 WARNING = "all users can read the token"
 

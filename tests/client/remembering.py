@@ -5,12 +5,11 @@
 
 import signal
 
+from support.client.candidates import ROLLOUT
+from support.client.fragile import FILE, PATIENT, RELOADED, RESTARTED, FragileTest
+from support.client.running import SHOP, await_end
 from support.needs import needs
 from support.patience import eventually
-
-from .candidates import ROLLOUT
-from .fragile import FILE, PATIENT, RELOADED, RESTARTED, FragileTest
-from .running import SHOP, await_end
 
 
 @needs("long")

@@ -10,13 +10,12 @@ import signal
 import sqlite3
 import subprocess
 
+from support.client.changes import SHOP
+from support.client.policies import EMERGENCY, PROPOSAL
+from support.client.rollouts import DIFFERENCE, NEVER, NEW, OLD, ROLLOUT
+from support.client.secret_commands import FILE, MAIL, SecretTest
 from support.needs import needs
 from support.patience import eventually
-
-from .changes import SHOP
-from .protecting import EMERGENCY, PROPOSAL
-from .rolling_out import DIFFERENCE, NEVER, NEW, OLD, ROLLOUT
-from .secret_commands import FILE, MAIL, SecretTest
 
 SCHEMA = SHOP + "/schema"
 TEXT = b"pool:\n  max: many\n"

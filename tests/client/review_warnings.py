@@ -6,12 +6,11 @@
 import json
 import shlex
 
+from support.client.changes import CONFIG, SHOP
+from support.client.rollouts import NEW, OLD, ROLLOUT
+from support.client.secret_commands import SecretTest
 from support.patience import eventually
 from support.rollouts import ask
-
-from .changes import CONFIG, SHOP
-from .rolling_out import NEW, OLD, ROLLOUT
-from .secret_commands import SecretTest
 
 REFUSED = "builds on a version that 1 of 1 instances have refused"
 

@@ -6,12 +6,11 @@
 import json
 import time
 
+from support.client.running import AS_USER, GROUP, SHOP, RunTest
+from support.client.secret_delivery import FIRST, REFERENCE, DeliveryTest
 from support.jwts import Key
-from support.needs import needs
+from support.needs import USER, needs
 from support.patience import eventually
-
-from .running import AS_USER, GROUP, SHOP, USER, RunTest
-from .secret_delivery import FIRST, REFERENCE, SecretTest
 
 
 class OptionsFile(RunTest):
@@ -83,7 +82,7 @@ class OptionsFile(RunTest):
         self.assertNotIn("quotes", self.run_with('app = shop=a\nverify = true --mode="a b"').stderr)
 
 
-class DryRun(SecretTest):
+class DryRun(DeliveryTest):
     def setUp(self):
         super().setUp()
         self.put_secret(FIRST)

@@ -9,15 +9,14 @@ import shlex
 import signal
 import time
 
+from support.client.changes import CONFIG, SCHEMA, SHOP
+from support.client.nodes import Proxy, naming
+from support.client.rollouts import DIFFERENCE, NEVER, NEW, OLD, ROLLOUT, RolloutTest
+from support.client.running import put_file
+from support.client.screen import Screen
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, free_port
-
-from .changes import CONFIG, SCHEMA, SHOP
-from .node_choice import Proxy, naming
-from .rolling_out import DIFFERENCE, NEVER, NEW, OLD, ROLLOUT, RolloutTest
-from .running import put_file
-from .screen import Screen
 
 
 class TurnTest(RolloutTest):

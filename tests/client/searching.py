@@ -6,8 +6,8 @@
 import json
 import re
 
-from .changes import CONFIG, SCHEMA, SHOP, ChangeTest
-from .protecting import PolicyTest
+from support.client.changes import CONFIG, SCHEMA, SHOP, ChangeTest
+from support.client.policies import PolicyTest
 
 FILE = "# Ask Carol\nserver:\n  port: 8080\nhosts: [db1.example, db2.example]\n"
 

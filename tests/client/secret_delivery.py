@@ -3,8 +3,6 @@
 
 """nesoi run gives its program the values of secrets."""
 
-import contextlib
-import http.client
 import json
 import os
 import random
@@ -12,61 +10,18 @@ import stat
 import subprocess
 import tomllib
 
+from support.client.candidates import ROLLOUT
+from support.client.readers import JAVA_READER, read_ini
+from support.client.running import SHOP
+from support.client.secret_delivery import FIRST, REFERENCE, SECOND, DeliveryTest
 from support.needs import needs, optional_module
 from support.patience import eventually
-from support.processes import LIMIT, Node
-
-from .candidates import ROLLOUT, CandidateTest
-from .differences import JAVA_READER, read_ini
-from .running import SHOP
+from support.processes import LIMIT
 
 yaml = optional_module("yaml")
 
-FIRST, SECOND = "first 'marker' #1", "second $marker"
-REFERENCE = "nesoi-secret(db)"
 
-
-class SecretTest(CandidateTest):
-    """Its node has both keys. nesoi has the token web1, which may read the secrets db* and the applications."""
-
-    def setUp(self):
-        super().setUp()
-        self.allow("db*")
-        self.environment["NESOI_TOKEN_FILE"] = str(self.folder / "token")
-
-    def start_node(self, *options: object, has_key: bool = True) -> Node:
-        for name in "cluster", "secrets":
-            if not (self.folder / f"{name}.key").exists():
-                subprocess.run([self.nesoid, f"--new-{name}-key", self.folder / f"{name}.key"], check=True, env={})
-        key = ["--cluster-key-file", str(self.folder / "cluster.key")]
-        node = self.new_node(*key, *(["--secrets-key-file", self.folder / "secrets.key"] if has_key else []), *options)
-        node.token = subprocess.check_output([self.nesoid, *key, "--admin-token"], text=True, env={}).strip()
-        node.start()
-        return node
-
-    def allow(self, secrets: str) -> None:
-        rules = {"/app": "read", "/srv/shop": "write", f"/secrets/{secrets}": "read"}
-        if token := self.node.put("/tokens/web1", {"allow": rules}).get("token"):
-            (self.folder / "token").write_text(token)
-
-    def send(self, method: str, path: str, body: bytes) -> dict:
-        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=LIMIT)) as connection:
-            connection.request(method, path, body, {"Authorization": f"Bearer {self.node.token}"})
-            response = connection.getresponse()
-            text = response.read()
-        self.assertIn(response.status, (200, 201), text)
-        return json.loads(text)
-
-    def put_secret(self, value: str, name: str = "db") -> str:
-        return self.send("PUT", f"/secrets/{name}", value.encode())["version"]
-
-    def put_shop(self, config: object, **members: object) -> str:
-        """Pins the latest versions."""
-        document = {"name": "shop", "config": config} | members
-        return self.send("PUT", f"{SHOP}?pin=latest", json.dumps(document).encode())["updated_at"]
-
-
-class SecretDelivery(SecretTest):
+class SecretDelivery(DeliveryTest):
     def setUp(self):
         super().setUp()
         self.first = self.put_secret(FIRST)
@@ -247,7 +202,7 @@ def random_value(chance: random.Random) -> str:
 
 
 @needs("long")
-class SecretFormats(SecretTest):
+class SecretFormats(DeliveryTest):
     """NESOI_SECRET_SEED allows other searches."""
 
     def read(self, name: str, data: bytes) -> object:

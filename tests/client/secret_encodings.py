@@ -10,14 +10,15 @@ import sqlite3
 import urllib.parse
 from xml.etree import ElementTree
 
-from . import secret_commands, secret_delivery
-from .changes import CONFIG, SHOP
+from support.client.changes import CONFIG, SHOP
+from support.client.secret_commands import SecretTest
+from support.client.secret_delivery import DeliveryTest
 
 URL = "postgres://shop:nesoi-secret(db|url)@db/shop"
 VALUE = "k9/Zx#4 @:%+<&>'\"\\é\t\r\n]]>"
 
 
-class EncodedDelivery(secret_delivery.SecretTest):
+class EncodedDelivery(DeliveryTest):
     def deliver(self, text: str, query: str = "") -> bytes:
         self.send("PUT", f"{CONFIG}?format=text{query}", text.encode())
         self.log = self.shell("nesoi run --app shop=out -- true").stderr
@@ -65,7 +66,7 @@ class EncodedDelivery(secret_delivery.SecretTest):
         self.assertEqual(self.shell(command).stdout, "plain")
 
 
-class EncodedPins(secret_commands.SecretTest):
+class EncodedPins(SecretTest):
     def setUp(self):
         super().setUp()
         self.marked = {"db": self.store(), "db|url": "resolved"}

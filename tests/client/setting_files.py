@@ -5,11 +5,10 @@
 
 import json
 
+from support.client.changes import CONFIG, SCHEMA, SHOP, ChangeTest
+from support.client.nodes import Proxy
+from support.client.running import put_file
 from support.needs import needs
-
-from .changes import CONFIG, SCHEMA, SHOP, ChangeTest
-from .node_choice import Proxy
-from .running import put_file
 
 SPRING = """# The shop
 spring:

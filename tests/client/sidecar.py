@@ -7,15 +7,14 @@ import signal
 import socket
 import time
 
+from support.client.candidates import HOST
+from support.client.fragile import FILE, HASTY, PATIENT
+from support.client.reloading import RELOAD, RESTART, USUAL, ReloadTest
+from support.client.running import SHOP
 from support.clocks import fast_clock
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
-
-from .candidates import HOST
-from .fragile import FILE, HASTY, PATIENT
-from .reloading import RELOAD, RESTART, USUAL, ReloadTest
-from .running import SHOP
 
 
 @needs("long")

@@ -10,12 +10,12 @@ import signal
 import threading
 import time
 
+from support.client.nodes import Proxy, naming
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, Node
 
 from .election import ElectionTest
-from .node_choice import Proxy, naming
 
 HOST = "/srv/shop/web1"
 DEFAULT_TTL = 10

@@ -5,7 +5,7 @@
 
 import json
 
-from .changes import CONFIG, SHOP, ChangeTest
+from support.client.changes import CONFIG, SHOP, ChangeTest
 
 
 class SingleValues(ChangeTest):

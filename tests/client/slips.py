@@ -6,10 +6,10 @@
 import json
 import subprocess
 
+from support.client.running import SHOP, RunTest, put_file
 from support.patience import eventually
 from support.processes import clean_environment
 
-from .running import SHOP, RunTest, put_file
 from .templates import add_host
 
 CONFIG = f"{SHOP}/config"

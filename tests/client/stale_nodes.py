@@ -11,11 +11,10 @@ import signal
 import sqlite3
 from pathlib import Path
 
+from support.client.nodes import CONFIG, SHOP, ChoiceTest, naming
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, Node
-
-from .node_choice import CONFIG, SHOP, ChoiceTest, naming
 
 STALE = "Nesoi-Stale"
 

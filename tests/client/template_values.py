@@ -5,11 +5,11 @@
 
 import json
 
+from support.client.fragile import PATIENT, FragileTest
+from support.client.running import SHOP, await_end
 from support.needs import needs
 from support.patience import eventually
 
-from .fragile import PATIENT, FragileTest
-from .running import SHOP, await_end
 from .templates import add_host
 
 TEMPLATE = '[{{app/shop}}{{#srv/web}}, "{{name}}"{{/srv/web}}]\n'

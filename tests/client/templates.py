@@ -7,11 +7,10 @@ import json
 import subprocess
 from pathlib import Path
 
+from support.client.nodes import ChoiceTest, naming
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, Client, Node, clean_environment
-
-from .node_choice import ChoiceTest, Versions, naming
 
 SHOP = "/app/shop"
 NAMES = "[{{#srv/shop}}\"{{name}}\"{{^last}},{{/last}}{{/srv/shop}}]"
@@ -144,7 +143,6 @@ class Rendering(ChoiceTest):
 
 class Templates(ChoiceTest):
     parent_folder = MEMORY
-    copy_of = Versions.copy_of
 
     def setUp(self):
         super().setUp()

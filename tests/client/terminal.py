@@ -9,10 +9,9 @@ import signal
 import subprocess
 import sys
 
+from support.client.running import SHOP, RunTest, await_end, await_state
 from support.patience import eventually
 from support.processes import LIMIT
-
-from .running import SHOP, RunTest, await_end, await_state
 
 # Prints the sender of each SIGINT: 0 is the terminal.
 INTERRUPTS = """

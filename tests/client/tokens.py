@@ -10,11 +10,10 @@ import subprocess
 import threading
 from pathlib import Path
 
+from support.client.screen import Screen
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest, Node
-
-from .screen import Screen
 
 SHOP = "/app/shop"
 HOOK = {"endpoint": "http://127.0.0.1:9/"}

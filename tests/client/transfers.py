@@ -3,18 +3,16 @@
 
 """nesoi export, import and get with large data, and with connections that break."""
 
-import contextlib
 import gzip
-import http.server
 import json
 import signal
 import subprocess
 import threading
 
+from support.client.screen import Screen
+from support.client.transfers import TransferTest
 from support.needs import needs
-from support.processes import LIMIT, ClientTest, clean_environment, free_port
-
-from .screen import Screen
+from support.processes import LIMIT, clean_environment, free_port
 
 LINES = "application/x-ndjson"
 REPEAT = "Repeat the command"
@@ -24,50 +22,6 @@ CHECKING = {"phase": "checking", "done": 1, "total": 4}
 def export_of(configs: dict[str, object]) -> bytes:
     resources = {f"/app/{name}": {"name": name, "config": config} for name, config in configs.items()}
     return json.dumps({"nesoi_export": 1, "resources": resources}).encode()
-
-
-class Handler(http.server.BaseHTTPRequestHandler):
-    """Calls the function of its server with each request. It stands for a node or a proxy that fails."""
-
-    def do_GET(self):
-        self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        with contextlib.suppress(ConnectionError):
-            self.server.respond(self)
-
-    do_POST = do_GET
-
-    def begin(self, status: int, **fields: object) -> None:
-        self.send_response_only(status)
-        for name, value in fields.items():
-            self.send_header(name.replace("_", "-"), str(value))
-        self.end_headers()
-
-    def send_lines(self, *lines: dict) -> None:
-        self.wfile.write("".join(json.dumps(line) + "\n" for line in lines).encode())
-
-
-class TransferTest(ClientTest):
-    def serve(self, respond) -> list[str]:
-        """Returns the options that name a new server as a node."""
-        server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler))
-        server.respond = respond
-        threading.Thread(target=server.serve_forever, args=[0.01]).start()
-        self.addCleanup(server.shutdown)
-        return ["--node", f"http://127.0.0.1:{server.server_port}"]
-
-    def serve_old_node(self) -> list[str]:
-        """Its responses are those of version 0.1.0."""
-        def respond(request):
-            if len(request.body) > 1 << 20:
-                request.begin(413)
-                request.wfile.write(b'{"detail": "A request\'s body may hold at most 1048576 bytes: send less."}')
-            elif request.path.startswith("/import"):
-                request.begin(200, Content_Type="application/json", Nesoi_Warning="take care")
-                request.wfile.write(b'{\n  "/app/a": "created",\n  "/app/b": "replaced"\n}\n')
-            else:
-                request.begin(404)
-                request.wfile.write(b'{"detail": "Nothing is here; applications are below /app"}')
-        return self.serve(respond)
 
 
 @needs("long")

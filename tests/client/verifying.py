@@ -8,11 +8,10 @@ import os
 import signal
 from pathlib import Path
 
+from support.client.running import SHOP, RunTest, await_end, put_file
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, is_running
-
-from .running import SHOP, RunTest, await_end, put_file
 
 HOST = "/srv/shop/web1"
 NGINX = "daemon off; pid nginx.pid; include events.conf; # {}\n"

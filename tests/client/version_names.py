@@ -5,12 +5,11 @@
 
 import json
 
+from support.client.changes import CONFIG, SCHEMA, SHOP
+from support.client.nodes import naming
+from support.client.rollouts import OLD, RolloutTest
+from support.client.screen import Screen
 from support.versions import short_name
-
-from .changes import CONFIG, SCHEMA, SHOP
-from .node_choice import naming
-from .rolling_out import OLD, RolloutTest
-from .screen import Screen
 
 
 class VersionNames(RolloutTest):

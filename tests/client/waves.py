@@ -3,13 +3,13 @@
 
 """What the commands say about waves, and what real instances do that have missed a promotion."""
 
+from support.client.changes import SHOP
+from support.client.rollouts import DIFFERENCE, NEVER, NEW, OLD
+from support.client.running import put_file
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client
 
-from .changes import SHOP
-from .rolling_out import DIFFERENCE, NEVER, NEW, OLD
-from .running import put_file
 from .safe_changes import TurnTest
 
 

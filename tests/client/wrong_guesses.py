@@ -5,10 +5,9 @@
 
 import json
 
+from support.client.changes import CONFIG, SHOP
+from support.client.rollouts import OLD, RolloutTest
 from support.processes import free_port
-
-from .changes import CONFIG, SHOP
-from .rolling_out import OLD, RolloutTest
 
 
 class WrongGuesses(RolloutTest):
