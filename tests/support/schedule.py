@@ -20,7 +20,7 @@ from .runner import SKIPPED, TESTS, load_tests
 # The files of each folder, and the name of a test's entry. Tests with the same entry run one after another.
 PYTHON_FOLDERS = {
     "api": ("*/*.py", "api_{folder}_{file}"),
-    "client": ("*.py", "client_{case}"),
+    "client": ("*/*.py", "client_{case}"),
     "cluster": ("*.py", "cluster_{method}"),
     "endtoend": ("*/*.py", "endtoend_{folder}_{case}_{number}"),
     "manual": ("*.py", "manual_{file}"),

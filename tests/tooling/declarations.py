@@ -37,7 +37,7 @@ class Declarations(TreeTest):
 
     def setUp(self):
         super().setUp()
-        self.write("tests/client/sample.py", SAMPLE)
+        self.write("tests/client/run/sample.py", SAMPLE)
 
     def run_sample(self, code: int, name: str, **variables: str) -> str:
         """With -S, Python has only its standard library."""
@@ -78,7 +78,7 @@ class Declarations(TreeTest):
             values = {one["name"]: one["value"] for one in entry["properties"]}
             entries[entry["name"]] = (values["LABELS"], values.get("PROCESSORS", 1))
         self.assertEqual(entries, {
-            "client_mixed": (["needs-long", "needs-yaml", "plain", "tests/client"], 1),
-            "client_undeclared": (["plain", "tests/client"], 1),
-            "client_wide": (["needs-long", "needs-nginx", "tests/client"], 2),
+            "client_mixed": (["needs-long", "needs-yaml", "plain", "tests/client/run"], 1),
+            "client_undeclared": (["plain", "tests/client/run"], 1),
+            "client_wide": (["needs-long", "needs-nginx", "tests/client/run"], 2),
             "tst_sample": (["needs-curl", "needs-long", "tests/unit"], 4)})

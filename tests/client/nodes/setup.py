@@ -15,7 +15,7 @@ from support.recipes import recipe
 from support.setups import FolderNode
 from support.situations import parse_session
 
-PACKAGED_SETTINGS = Path(__file__).resolve().parents[2] / "packaging/nesoid.conf"
+PACKAGED_SETTINGS = Path(__file__).resolve().parents[3] / "packaging/nesoid.conf"
 
 
 @needs("long")

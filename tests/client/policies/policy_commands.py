@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""nesoi policy, approve and reject, --emergency and --metric. The tests write the hosts, as in rolling_out.py."""
+"""nesoi policy, approve and reject, --emergency and --metric. The tests write the hosts themselves."""
 
 import contextlib
 import json

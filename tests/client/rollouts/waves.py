@@ -10,7 +10,7 @@ from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client
 
-from .safe_changes import TurnTest
+from .batches_and_direct_writes import TurnTest
 
 
 class Waves(TurnTest):
