@@ -3,7 +3,6 @@
 
 """docs/guides/web-hooks.md: the commands for web-hooks, and the receivers that check signatures."""
 
-import http.server
 import json
 import shlex
 import subprocess
@@ -12,6 +11,7 @@ import sys
 from support.needs import needs
 from support.patience import eventually
 from support.processes import clean_environment, free_port
+from support.receiver import Receiver
 from support.recipes import HOST_COUNTS, RecipeTest, listens, recipe
 from support.situations import SituationTest
 
@@ -20,26 +20,19 @@ HOOK = "/srv/shop/web-hooks/mine"
 
 class Commands(SituationTest):
     def test_nesoi_adds_tests_lists_and_deletes_a_web_hook(self):
-        events = []
+        receiver = Receiver(self)
 
-        class Receiver(http.server.BaseHTTPRequestHandler):
-            def do_POST(self):
-                events.append(json.loads(self.rfile.read(int(self.headers["Content-Length"])))["event"])
-                self.send_response(204)
-                self.end_headers()
+        def events() -> list[str]:
+            return [notification.json()["event"] for notification in receiver.notifications]
 
-            def log_message(self, *_):
-                pass
-
-        port, = self.start_http_servers(Receiver, 1)
-        address = {"10.0.0.7:4322": f"127.0.0.1:{port}"}
+        address = {"10.0.0.7:4322": f"127.0.0.1:{receiver.server_port}"}
         node = self.start_node("--hook-timeout", 30)
         node.put("/app/shop", {"config": {"pool": {"max": 20}}})
         self.environment["NESOI_NODE"] = node.url
         self.session(recipe("guides/web-hooks.md", "Add a web-hook", "hook add", address))
         eventually("the notification is delivered",
-                   lambda: "replaced" in events and node.get("/app/shop/web-hooks/mine").get("last_status") == 204)
-        self.assertIn("test", events)
+                   lambda: "replaced" in events() and node.get("/app/shop/web-hooks/mine").get("last_status") == 204)
+        self.assertIn("test", events())
         columns = {"URL" + " " * 25: "URL…"}  # The width depends on the port.
         self.session(recipe("guides/web-hooks.md", "Add a web-hook", "hook list", address | columns))
         self.assertEqual(node.request("GET", "/app/shop/web-hooks/mine")[0], 404)

@@ -6,19 +6,17 @@
 import contextlib
 import gzip
 import http.client
-import http.server
 import json
-import queue
 import re
 import sqlite3
 import subprocess
-import threading
 import unittest
 from collections.abc import Iterator
 
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest, Node, clean_environment, free_port
+from support.receiver import Receiver
 
 from .description import Description, Response, parse_events
 
@@ -44,19 +42,6 @@ def example_of(template: str) -> str:
 def envelope(kind: int = 1, ticket: bytes = bytes(8)) -> bytes:
     """Returns a message of docs/internals/wire-format.md whose content is no valid request."""
     return b"NE" + bytes([kind]) + bytes(24) + ticket + bytes(4) + b"?" * 32
-
-
-class Receiver(http.server.BaseHTTPRequestHandler):
-    """Passes each notification to the test, and responds with the status that the test passes back."""
-
-    def do_POST(self) -> None:
-        self.server.notifications.put((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
-        self.send_response(self.server.statuses.get(timeout=LIMIT))
-        self.send_header("Content-Length", "0")
-        self.end_headers()
-
-    def log_message(self, *_arguments) -> None:
-        pass
 
 
 @needs("jsonschema")
@@ -136,17 +121,14 @@ class OpenNode(ApiTest):
         super().setUp()
         self.use(self.start_node("--hook-timeout", int(LIMIT)))
 
-    def start_receiver(self) -> http.server.HTTPServer:
-        server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver))
-        server.notifications, server.statuses = queue.Queue(), queue.Queue()
-        server.hook = {"name": "mine", "endpoint": f"http://127.0.0.1:{server.server_port}/"}
-        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
-        self.addCleanup(server.shutdown)
+    def start_receiver(self) -> Receiver:
+        receiver = Receiver(self, status=None)
+        receiver.hook = {"name": "mine", "endpoint": receiver.url}
         eventually("the node leads", lambda: self.node.get("/cluster")["leader"])
-        return server
+        return receiver
 
-    def receive(self, receiver: http.server.HTTPServer) -> dict:
-        fields, body = receiver.notifications.get(timeout=LIMIT)
+    def receive(self, receiver: Receiver) -> dict:
+        fields, body = receiver.await_next()
         self.description.check_notification(fields, body)
         return json.loads(body)
 

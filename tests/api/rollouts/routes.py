@@ -5,7 +5,6 @@
 
 import contextlib
 import http.client
-import http.server
 import json
 import queue
 import sqlite3
@@ -16,17 +15,8 @@ import urllib.parse
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, clean_environment
+from support.receiver import Receiver
 from support.rollouts import NEW, OLD, REPORT, ROLLOUT, SLOW, TURNS, RoutesTest, ask
-
-
-class Receiver(http.server.BaseHTTPRequestHandler):
-    def do_POST(self) -> None:
-        self.server.notifications.put(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
-        self.send_response(204)
-        self.end_headers()
-
-    def log_message(self, *_arguments) -> None:
-        pass
 
 
 @needs("long")
@@ -243,12 +233,9 @@ class OneNode(RoutesTest):
 
     def test_events_and_web_hooks_show_only_the_promotion(self) -> None:
         self.prepare(self.node)
-        receiver = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Receiver))
-        receiver.notifications = queue.Queue()
-        threading.Thread(target=receiver.serve_forever, args=(0.05,), daemon=True).start()
-        self.addCleanup(receiver.shutdown)
+        receiver = Receiver(self)
         for subject in "/app/shop", "/srv/other":
-            self.node.put(f"{subject}/web-hooks/mine", {"endpoint": f"http://127.0.0.1:{receiver.server_port}/"})
+            self.node.put(f"{subject}/web-hooks/mine", {"endpoint": receiver.url})
         streams = {}
         for path in ("/app/", "/srv/", ROLLOUT):
             connection = http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=LIMIT)
@@ -267,7 +254,7 @@ class OneNode(RoutesTest):
                  for path, stream in streams.items()}
         self.assertEqual((first["/app/"]["path"], first["/app/"]["updated_at"]), ("/app/shop", promoted_at))
         self.assertEqual((first[ROLLOUT]["path"], first["/srv/"]["path"]), (ROLLOUT, "/srv/shop/web1"))
-        self.assertEqual(receiver.notifications.get(timeout=LIMIT)["updated_at"], promoted_at)
+        self.assertEqual(receiver.await_next().json()["updated_at"], promoted_at)
 
     def test_a_restore_does_not_bring_a_rollout_back(self) -> None:
         self.prepare(self.node)

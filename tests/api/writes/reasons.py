@@ -4,29 +4,17 @@
 """The reason of a change stays with its version."""
 
 import contextlib
-import http.server
 import json
-import queue
 import sqlite3
-import threading
 
 from support.patience import eventually
 from support.processes import LIMIT, Node
+from support.receiver import Receiver
 from support.transfers import TransferTest, applications, export_of
 
 SHOP = "/app/shop"
 HOST = "/srv/shop/web1"
 TEXT = 'größer "pool"\t\\ 🙂'
-
-
-class Receiver(http.server.BaseHTTPRequestHandler):
-    def do_POST(self) -> None:
-        self.server.bodies.put(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
-        self.send_response(204)
-        self.end_headers()
-
-    def log_message(self, *_arguments) -> None:
-        pass
 
 
 class Reasons(TransferTest):
@@ -94,30 +82,27 @@ class Reasons(TransferTest):
         self.write(200, "PUT", HOST, host, "x" * 1000)
         self.put_shop(200, 2, "")
 
-    def receive_notifications(self) -> queue.Queue:
-        server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver))
-        server.bodies = queue.Queue()
-        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
-        self.addCleanup(server.shutdown)
+    def start_receiver(self) -> Receiver:
+        receiver = Receiver(self)
         eventually("the node leads", lambda: self.node.get("/cluster")["leader"])
-        self.node.put(f"{SHOP}/web-hooks/mine", {"endpoint": f"http://127.0.0.1:{server.server_port}/"})
-        return server.bodies
+        self.node.put(f"{SHOP}/web-hooks/mine", {"endpoint": receiver.url})
+        return receiver
 
     def test_is_in_notifications(self) -> None:
-        bodies = self.receive_notifications()
+        receiver = self.start_receiver()
         for status, method, reason in (201, "PUT", TEXT), (200, "PUT", ""), (204, "DELETE", "gone"):
             self.write(status, method, SHOP, {"name": "shop", "config": status}, reason)
-            self.assertEqual(bodies.get(timeout=LIMIT).get("reason"), reason or None)
+            self.assertEqual(receiver.await_next().json().get("reason"), reason or None)
 
     def test_an_emergency_is_marked_beside_it(self) -> None:
         self.node.put("/policies/prod", {"covers": SHOP})
-        bodies = self.receive_notifications()
+        receiver = self.start_receiver()
         stream = self.enterContext(self.begin(self.node, "GET", "/events").getresponse())
         events = (json.loads(line[6:]) for line in stream if line.startswith(b'data: {"by"'))
         for status, method, mark in (201, "PUT", None), (200, "PUT", True), (204, "DELETE", True):
             fields = {"Nesoi-Reason": "outage"} | ({"Nesoi-Emergency": "true"} if mark else {})
             self.send(status, self.node, method, SHOP, json.dumps({"name": "shop", "config": status}), fields)
-            for shown in bodies.get(timeout=LIMIT), next(events), self.node.get(f"{SHOP}/history")[0]:
+            for shown in receiver.await_next().json(), next(events), self.node.get(f"{SHOP}/history")[0]:
                 self.assertEqual((shown["reason"], shown.get("emergency")), ("outage", mark))
         eventually("both are logged", lambda: self.node.log().count("in an emergency") == 2)
         self.assertNotIn("outage", self.node.log())

@@ -5,29 +5,16 @@
 
 import base64
 import hmac
-import http.server
 import json
-import threading
 
 from support.client.changes import SHOP, ChangeTest
 from support.client.policies import PolicyTest
 from support.patience import eventually
 from support.processes import LIMIT, free_port
+from support.receiver import Receiver
 
 HOOK = f"{SHOP}/web-hooks/mine"
 SECRET = "a secret that is long enough"
-
-
-class Receiver(http.server.BaseHTTPRequestHandler):
-    def do_POST(self):
-        self.server.requests.append((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
-        self.send_response(self.server.status)
-        self.send_header("Content-Length", len(self.server.text))
-        self.end_headers()
-        self.wfile.write(self.server.text)
-
-    def log_message(self, *_arguments):
-        pass
 
 
 class HookCommands(ChangeTest):
@@ -35,12 +22,8 @@ class HookCommands(ChangeTest):
         super().setUp()
         self.node.kill()
         self.node = self.start_node("--hook-timeout", int(LIMIT))
-        self.receiver = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver)
-        self.receiver.requests, self.receiver.status, self.receiver.text = [], 200, b""
-        threading.Thread(target=self.receiver.serve_forever, args=(0.05,), daemon=True).start()
-        self.addCleanup(self.receiver.server_close)
-        self.addCleanup(self.receiver.shutdown)
-        self.url = f"http://127.0.0.1:{self.receiver.server_port}/"
+        self.receiver = Receiver(self, status=200)
+        self.url = self.receiver.url
 
     def await_listed(self, text: str) -> str:
         eventually(f"the list has {text}", lambda: text in self.expect(0, "hook", "list").stdout)
@@ -53,7 +36,7 @@ class HookCommands(ChangeTest):
         self.assertRegex(self.expect(0, "hook", "list").stdout, f"\n{SHOP} +mine +{self.url} +unknown")
         self.node.put(SHOP, {"config": 1})
         self.await_listed(" ok ")
-        notification = json.loads(self.receiver.requests[0][1])
+        notification = self.receiver.notifications[0].json()
         self.assertEqual((notification["name"], notification["uri"]), ("mine", self.node.url + SHOP))
         self.assertIn(notification["event"], ("created", "replaced"))  # A new leader may report either.
         for name in [SHOP, "mine"], [HOOK]:
@@ -86,7 +69,7 @@ class HookCommands(ChangeTest):
             file.write_bytes((SECRET + end).encode(encoding))
             self.expect(0, "hook", "add", "/srv/shop", encoding, self.url, "--secret-file", file, "--refreshes")
             self.expect(0, "hook", "test", "/srv/shop", encoding)
-            headers, body = self.receiver.requests[-1]
+            headers, body = self.receiver.notifications[-1]
             signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.".encode() + body
             self.assertEqual(headers["webhook-signature"],
                              "v1," + base64.b64encode(hmac.digest(SECRET.encode(), signed, "sha256")).decode())

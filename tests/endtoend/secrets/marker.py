@@ -6,7 +6,6 @@
 import base64
 import contextlib
 import http.client
-import http.server
 import json
 import os
 import re
@@ -17,6 +16,7 @@ from pathlib import Path
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
+from support.receiver import Receiver
 from support.recipes import LOOPBACK, ROOT, program
 
 from .secretsetup import SecretsTest, crash, descendants_of
@@ -54,15 +54,8 @@ class Marker(SecretsTest):
     def setUp(self):
         super().setUp()
         self.used_routes, self.used_commands = set(), set()
-        self.notifications = notifications = []
-
-        class Receiver(http.server.BaseHTTPRequestHandler):
-            def do_POST(self) -> None:
-                notifications.append(bytes(self.headers) + self.rfile.read(int(self.headers["Content-Length"])))
-                self.send_response_only(204)
-                self.end_headers()
-
-        self.hook = {"name": "mine", "endpoint": f"http://{LOOPBACK}:{self.start_http_servers(Receiver, 1)[0]}/"}
+        self.receiver = Receiver(self)
+        self.hook = {"name": "mine", "endpoint": self.receiver.url}
         self.home = self.folder / "instance"  # The only place that may have the marker
         self.home.mkdir()
         self.environment |= {"XDG_CACHE_HOME": str(self.folder), "XDG_CONFIG_HOME": str(self.folder),
@@ -303,10 +296,11 @@ class Marker(SecretsTest):
 
     def search_files(self) -> None:
         """The folder has data files, backups, the export, the event stream, and the logs of nodes and clients."""
-        for log in self.stream.log.read_text(), self.watch.output(), str(self.notifications):
+        notifications = [bytes(headers) + body for headers, body in self.receiver.notifications]
+        for log in self.stream.log.read_text(), self.watch.output(), str(notifications):
             self.assertIn(SHOP.rpartition("/")[2], log)
         self.assertRegex(self.node.log(), r'"event": "read".*"path": "/secrets/db/')
-        self.assertEqual(list(filter(has_marker, self.notifications)), [])
+        self.assertEqual(list(filter(has_marker, notifications)), [])
         self.send("POST", "/cluster/leave")
         for node in self.nodes:
             crash(node)  # This leaves the write-ahead log.
