@@ -35,13 +35,19 @@ class BenchError(Exception):
     """The run is invalid; the text says why."""
 
 
+_given_ports: set[int] = set()  # Their servers may not have started yet.
+
+
 def free_port() -> int:
     """Below the range that outgoing connections take their ports from: a poll of a server that is not up yet could
     otherwise connect to itself and hold the port."""
     for port in random.sample(range(20000, 30000), 200):
+        if port in _given_ports:
+            continue
         with socket.socket() as probe:
             try:
                 probe.bind(("127.0.0.1", port))
+                _given_ports.add(port)
                 return port
             except OSError:
                 continue

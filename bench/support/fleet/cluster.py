@@ -174,6 +174,7 @@ class Cluster:
                 node.start()
                 node.members = [*self.nodes]
             require("the nodes agree on a leader", lambda: agree(self.nodes), 20, 0.05)
+            require("each node knows that the others confirm copies", self._know_levels, 20, 0.05)
             if self.build.has_floors:
                 self.leader().call("PUT", "/policies/keep", {"name": "keep", "covers": "/srv/*", "floor": "50%"})
             stack.pop_all()
@@ -181,6 +182,10 @@ class Cluster:
 
     def __exit__(self, *_exception: object) -> None:
         self._kill()
+
+    def _know_levels(self) -> bool:
+        """A node can see another one alive before it knows its level, and refuses `?copies=3` until then."""
+        return all(member["level"] > 0 for node in self.nodes for member in view(node)["members"])
 
     def _kill(self) -> None:
         for client in self._clients:
