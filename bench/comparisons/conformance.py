@@ -81,6 +81,8 @@ def try_case(node: Nesoid, file_format: str, case: Case, matches: Callable[[Any,
 
 def report(node: Nesoid, file_format: str, cases: Iterator[Case], matches: Callable[[Any, str], bool]) -> None:
     outcomes = {case.name: try_case(node, file_format, case, matches) for case in cases}
+    if not any(outcome == "valid, right values" for outcome in outcomes.values()):
+        raise SystemExit(f"No case of {file_format} has the right values. Is this folder its test suite?")
     for outcome, count in sorted(Counter(outcomes.values()).items()):
         exceptions = [name for name in outcomes if outcomes[name] == outcome and not outcome.islower()]
         print(f"{file_format}: {count} {outcome}", *exceptions)

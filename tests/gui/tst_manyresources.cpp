@@ -3,7 +3,7 @@
 
 // Needs: long
 
-// Tests the whole console with more resources than a page of a listing or a search returns. bench/limits/console/console.cpp checks
+// Tests the whole console with more resources than a page of a listing or a search returns. bench-console checks
 // its speed.
 
 #include "consolefixture.h"
