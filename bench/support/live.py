@@ -35,7 +35,7 @@ REFRESH_EVERY = 3  # seconds
 REFRESH_CONNECTIONS = 100
 SERVICES = 100
 CPU = "process_cpu_seconds_total"
-OWN_DESCRIPTORS = 1500  # of a node, which serves fewer connections than it may have files
+OWN_DESCRIPTORS = 3000  # A node keeps almost this many of its open files from clients: see its ownDescriptors.
 
 
 def live_steps(programs: dict[str, str]) -> int:
