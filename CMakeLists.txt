@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 cmake_minimum_required(VERSION 3.25)
-project(nesoi VERSION 0.5.0 DESCRIPTION "Configuration and service discovery server" LANGUAGES CXX)
+project(nesoi VERSION 0.6.0 DESCRIPTION "Configuration and service discovery server" LANGUAGES CXX)
 
 option(NESOI_GUI "Build nesoi-admin, the desktop console" ON)
 option(NESOI_WERROR "Treat warnings as errors" OFF)
