@@ -21,10 +21,10 @@ def _share_memory() -> str:
 
 
 def clock_ahead(seconds: int) -> dict[str, str]:
-    """The environment of a process whose wall clock is ahead. Its monotonic clock is not changed."""
+    """The environment of a process whose wall clock is ahead, or behind. Its monotonic clock is not changed."""
     libraries = list(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))
     assert libraries, "There is no libfaketime. Install the package faketime."
-    return {"LD_PRELOAD": str(libraries[0]), "FAKETIME": f"+{seconds}s", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+    return {"LD_PRELOAD": str(libraries[0]), "FAKETIME": f"{seconds:+}s", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
             "FAKETIME_FORCE_MONOTONIC_FIX": "0",  # That workaround disturbs Qt's timed waits for threads.
             "FAKETIME_SHARED": _share_memory(),
             "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
