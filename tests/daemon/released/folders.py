@@ -50,3 +50,12 @@ def restore_folder(name: str, target: Path) -> bool:
             has_attributes = False
         path.chmod(stat.S_IMODE(mode))
     return has_attributes
+
+
+def restrict(value, pattern):
+    """Returns a JSON value without the keys that the pattern lacks, because later releases may add some."""
+    if isinstance(value, dict) and isinstance(pattern, dict):
+        return {key: restrict(member, pattern[key]) for key, member in value.items() if key in pattern}
+    if isinstance(value, list) and isinstance(pattern, list) and len(value) == len(pattern):
+        return list(map(restrict, value, pattern))
+    return value

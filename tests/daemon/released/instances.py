@@ -46,7 +46,7 @@ OPTIONS = PROBATIONS | OWED_RELOADS | {
 
 
 def hash_of_cache_keys(*keys: object) -> int:
-    """Returns the end of a name in the cache of 0.4.0: FNV-1a of the sorted lines."""
+    """Returns the end of a name in the cache of 0.4.0 and 0.5.0: FNV-1a of the sorted lines."""
     value = 0xcbf29ce484222325
     for byte in "".join(f"{key}\n" for key in sorted(map(str, keys))).encode():
         value = (value ^ byte) * 0x100000001b3 % 2**64
@@ -61,6 +61,13 @@ def rename_cache_entries(folder: Path) -> None:
             copy = copy.rename(cache / f"{folder.name}-{hash_of_cache_keys(FORMER_URL, folder / 'shop.conf')}")
         [position] = cache.glob("version-*")
         position.rename(cache / f"version-{hash_of_cache_keys(copy)}")
+    rename_checksum(folder)
+
+
+def rename_checksum(folder: Path) -> None:
+    """Does the same as rename_cache_entries() for the checksum of the file, which exists from 0.5.0 on."""
+    for entry in list(folder.glob("cache/nesoi/run/written-*")):
+        entry.rename(entry.with_name(f"written-{hash_of_cache_keys(folder / 'shop.conf')}"))
 
 
 class InstanceTest(ClientTest):
@@ -165,9 +172,11 @@ class Writing(InstanceTest):
 
 
 class Opening(InstanceTest):
+    release = "0.4.0"
+
     def setUp(self):
         super().setUp()
-        self.has_attributes = restore_folder("0.4.0/instances", self.files)
+        self.has_attributes = restore_folder(f"{self.release}/instances", self.files)
         for name in OPTIONS:
             rename_cache_entries(self.files / name)
         shutil.copy(self.files / "node.db", self.node.data_file)
@@ -242,3 +251,16 @@ class Opening(InstanceTest):
         self.await_loaded("2 # two")
         self.start("settled", is_offline=True)
         self.await_loaded("2 # two" if self.has_attributes else 2)  # Without its recorded format, it looks like YAML.
+
+
+class Opening_0_5(Opening):
+    release = "0.5.0"
+
+    def test_the_checksum_tells_an_edit_from_the_written_file(self):
+        for name, is_edited in ("settled", False), ("probation", True):
+            if is_edited:
+                (self.files / name / "shop.conf").write_text("value: 9\n")
+            self.start(name)
+            self.await_report(3 if is_edited else 2)
+            self.assertEqual("was edited outside nesoi" in self.client.output(), is_edited, self.client.output())
+        self.await_loaded(3)

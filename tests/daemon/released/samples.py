@@ -4,19 +4,24 @@
 
 """Writes and tests the files of the releases from 0.2.0 on. write-files and tst_migration have the earlier ones.
 
-    samples.py write NESOID    lets the nesoid of a release write its files into the folder of this script
-    samples.py test NESOID     opens the files of all these releases
+    samples.py write NESOID        lets the nesoid of a release write its files into the folder of this script
+    samples.py test NESOID         opens the files of all these releases
+    samples.py test-long NESOID    runs the tests that wait for turns or need faketime
+
+Further arguments go to unittest, such as -k hold.
 
 The client is that of the same build. To write, use the build that scripts/compatibility keeps. Writing needs user
 namespaces, which keep the name and the addresses of your machine out of the files.
 
 The node of formatN-RELEASE.db was killed, so its last writes are in formatN-RELEASE.db-wal. formatN-RELEASE.json has
 its last responses, and the keys and tokens that were made for this file alone. From 0.4.0 on, the folder RELEASE has
-the files of setups.py and instances.py. Their keys are only for these tests, too. Never change any of these files.
+the files of setups.py and instances.py, and from 0.5.0 on also those of clusters.py and turns.py. Their keys are only
+for these tests, too. Never change any of these files.
 """
 
 import json
 import os
+import re
 import shutil
 import signal
 import socket
@@ -30,9 +35,11 @@ HERE = Path(__file__).resolve().parent
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(HERE.parents[1]))
 
+import clusters  # noqa: E402
 import instances  # noqa: E402
 import setups  # noqa: E402
-from folders import release_of  # noqa: E402
+import turns  # noqa: E402
+from folders import release_of, restrict  # noqa: E402
 from support.patience import eventually  # noqa: E402
 from support.processes import ClientTest, is_running  # noqa: E402
 from support.rollouts import ask  # noqa: E402
@@ -42,15 +49,6 @@ OVERLAP = timedelta(days=30)
 GUARDED = "/app/guarded"
 PROPOSAL = f"{GUARDED}/rollout/proposal"
 REVERTED = "/app/reverted"
-
-
-def restrict(value, pattern):
-    """Returns a JSON value without the keys that the pattern lacks, because later releases may add some."""
-    if isinstance(value, dict) and isinstance(pattern, dict):
-        return {key: restrict(member, pattern[key]) for key, member in value.items() if key in pattern}
-    if isinstance(value, list) and isinstance(pattern, list) and len(value) == len(pattern):
-        return list(map(restrict, value, pattern))
-    return value
 
 
 class SampleTest(ClientTest):
@@ -275,12 +273,14 @@ def enter_namespaces() -> None:
 
 
 if __name__ == "__main__":
-    ACTIONS = {"write": "Writing", "test": "Opening"}
-    if len(sys.argv) != 3 or sys.argv[1] not in ACTIONS:
+    ACTIONS = {"write": "Writing", "test": "Opening", "test-long": "OpeningLong"}
+    if len(sys.argv) < 3 or sys.argv[1] not in ACTIONS:
         sys.exit(__doc__)
     ClientTest.nesoid = Path(sys.argv[2]).resolve()
     ClientTest.nesoi = ClientTest.nesoid.parents[1] / "client/nesoi"
     if sys.argv[1] == "write":
         enter_namespaces()
-    case = ACTIONS[sys.argv[1]]
-    unittest.main(argv=[sys.argv[0], case, *(f"{module.__name__}.{case}" for module in (setups, instances))])
+    MODULES = {"": sys.modules[__name__]} | {f"{one.__name__}.": one for one in (setups, instances, clusters, turns)}
+    CASES = [prefix + name for prefix, module in MODULES.items() for name in vars(module)
+             if re.fullmatch(rf"{ACTIONS[sys.argv[1]]}(_\d+)*", name)]
+    unittest.main(argv=[sys.argv[0], *sys.argv[3:], *CASES])

@@ -43,11 +43,13 @@ class Writing(SetupTest):
 
 
 class Opening(SetupTest):
+    release = "0.4.0"
+
     def setUp(self):
         super().setUp()
         self.first, self.second = (FolderNode(self.nesoid, self.folder / name) for name in ("first", "second"))
         self.first.folder.mkdir(0o700)
-        restore_folder("0.4.0/init", self.first.folder)
+        restore_folder(f"{self.release}/init", self.first.folder)
         self.context, self.join_file = self.first.folder / "admin.context", self.first.folder / "nesoi.join"
         values = {"7001": self.first.port, "7002": self.second.port, "{folder}": self.first.folder}
         for file in self.first.folder / "nesoid.conf", self.context, self.join_file:
@@ -110,3 +112,7 @@ class Opening(SetupTest):
             self.assertFalse(self.is_certificate_current(), result.stderr)
             self.assertIn("expired", result.stderr)
         return result.returncode == 0
+
+
+class Opening_0_5(Opening):
+    release = "0.5.0"
