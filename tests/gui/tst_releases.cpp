@@ -126,7 +126,7 @@ void ReleasesTest::connectionsAreKept()
 void ReleasesTest::credentialsAndMarksOfConnectionsAreKept_data()
 {
     QTest::addColumn<QString>("release");
-    for (const char *release : {"bc0fe3e", "245f6b3", "b94ce4c", "e95ff4f"})
+    for (const char *release : {"bc0fe3e", "245f6b3", "b94ce4c", "e95ff4f", "3d28620"})
         QTest::newRow(release) << QString::fromLatin1(release);
 }
 
@@ -181,6 +181,7 @@ void ReleasesTest::aLoginIsKept_data()
     QTest::addColumn<QString>("clientSecret");
     QTest::newRow("b94ce4c") << u"b94ce4c"_s << QString() << QString();
     QTest::newRow("e95ff4f") << u"e95ff4f"_s << u"ops"_s << u"client-secret-of-a-test"_s;
+    QTest::newRow("3d28620") << u"3d28620"_s << u"ops"_s << u"client-secret-of-a-test"_s;
 }
 
 void ReleasesTest::aLoginIsKept()
@@ -214,6 +215,7 @@ void ReleasesTest::draftsAreKept_data()
     QTest::newRow("245f6b3") << u"245f6b3"_s << QString();
     QTest::newRow("b94ce4c") << u"b94ce4c"_s << u"a new owner"_s;
     QTest::newRow("e95ff4f") << u"e95ff4f"_s << u"a new owner"_s;
+    QTest::newRow("3d28620") << u"3d28620"_s << u"a new owner"_s;
 }
 
 void ReleasesTest::draftsAreKept()
