@@ -110,13 +110,32 @@ LINES = [
     (0, "policy set sites --preset production --covers /app/prod-* --waves eu,us --wave-steps 1 --forbid-untested"),
     (0, "policy set sites --allow-untested --no-auto-revert"), (0, "policy set sites --auto-revert"),
     (0, "policy set keep --covers /srv/tried --floor 100%"), (0, "disable /srv/tried/one --force"),
-    (2, "secret"), (2, "policy"), (2, "token"), (2, "context")]
+    # Rollouts of /app/shop may still be running, so these lines have their own applications.
+    (0, "put /app/source/config {folder}/config/mail.yaml --format yaml"),
+    (0, f"copy /app/source /app/copy {WRITE}"), (1, "copy /app/source /app/copy"),
+    (0, f"copy /app/source /app/other --dry-run {EMERGENCY}"), (0, "set /app/copy count=7 --dry-run"),
+    (0, "search count /app --case-sensitive --show-secrets"), (1, "search nowhere"),
+    (0, "put /app/copy/config {folder}/template --format text --dry-run --show-secrets"),
+    (0, "rollout /app/copy {folder}/shop.json --format json --allow-untested --dry-run"),
+    (1, "instances /srv/tried"), (0, "instances /app/copy --diff --show-secrets"),
+    (0, f"{RUN} --in-place -- true"), (0, "delete /srv/run --expired"), (0, "token set shop --expires 30d"),
+    (0, "policy set keep --restart-budget 25%"),
+    (0, f"hook add /app/copy mine http://127.0.0.1:1/ --secret-file {{token}} {WRITE}"),
+    (0, "hook add /srv/run mine http://127.0.0.1:1/ --refreshes"), (0, "hook list"), (1, "hook test /app/copy mine"),
+    (0, f"hook delete /app/copy mine {WRITE}"),
+    (0, "voters list"), (1, "voters set"), (1, "voters set --force"), (0, "voters unset --force"),
+    (2, "secret"), (2, "policy"), (2, "token"), (2, "context"), (2, "hook"), (2, "voters")]
 FILES = {"shop.json": json.dumps(application("shop", 2)), "config/mail.yaml": "count: 2\n",
          "template": "{{app/shop/count}}", "run.conf": "# beside a service\napp = shop=run.json\nreload = true\n",
          "nesoi.toml": '[environments.test]\nfolders = ["config"]\nprefix = "test-"\nsteps = [1]\nbake = "5m"\n',
          "jwks": json.dumps({"keys": [{"kty": "RSA", "e": "AQAB", "n": "_" * 341 + "w"}]}),
          "export.json": json.dumps({"nesoi_export": 1, "resources": {"/app/new": application("new", 1)}}),
          "consul.json": json.dumps([{"key": "consul/count", "flags": 0, "value": "MQ=="}])}
+# New forms of older commands, which have no option of their own. The key is the level of the first release with them.
+FORMS = {4: [(0, "get /app/copy count"), (1, "get /app/copy none"), (0, "diff /app/source /app/copy"),
+             (0, "set /app/copy count=8"), (1, "diff /app/copy {folder}/config/mail.yaml"),
+             (1, "diff /app/copy/history/previous /app/copy"),
+             (0, f"--node {LOOPBACK}:{PORT} members"), (0, "acknowledge /cluster --reason why")]}
 
 
 def list_options(release: Build, command: str = "") -> dict[str, set[str]]:
@@ -132,7 +151,7 @@ def list_options(release: Build, command: str = "") -> dict[str, set[str]]:
 def split_line(line: str) -> tuple[str, set[str]]:
     """Returns the command, or "" if the line begins with an option, and the options."""
     line = line.split(" -- ")[0]
-    command = re.match(r"((context|policy|secret|token) )?[a-z]*(?= |$)|", line)[0]
+    command = re.match(r"((context|hook|policy|secret|token|voters) )?[a-z]*(?= |$)|", line)[0]
     return command, set(re.findall(r"--(?!no-such)[a-z][\w-]*", line))
 
 
@@ -161,7 +180,7 @@ class CommandLines(ReleaseTest):
                 lines.append((exit_code, line))
                 unused -= {(command, option) for option in ("", *options)}
         self.assertEqual(unused, set(), "Add these to LINES.")
-        return lines
+        return lines + [line for level, forms in FORMS.items() if release.level >= level for line in forms]
 
     def _run_lines(self, release: Build, client: Build, nodes: Build) -> None:
         with self.cluster(nodes, 1, has_key=True, has_secrets=release.has_secrets) as cluster:

@@ -31,7 +31,7 @@ OPENAPI_PLACEHOLDERS = {"/app/{name}": "/app/NAME", "/srv/{name}": "/srv/NAME", 
                         "{host}": "HOST", "{hook}": "HOOK", "{version}": "previous", "{id}": "0000000000000001",
                         "{path}": "status/leader", "/policies/{name}": "/policies/NAME",
                         "/secrets/{name}": "/secrets/NAME"}
-# _write_level_1(), _use_level_2() and _use_level_3() write to these paths.
+# _write_level_1() and the functions _use_level_N() write to these paths.
 WRITTEN_APART = re.compile(r"/(config|schema|check|rollout|maintenance|batch|restore|v1"
                            r"|keep-alive|policies|reencrypt|report|rotate|secrets|acknowledgement|health)\b")
 READS_AT_LEVEL_1 = ["/app/file.yaml", "/app/file.ini/config", "/app/taken-back/rollout", "/app/running/rollout",
@@ -105,6 +105,16 @@ class Settings(ReleaseTest):
             ):
                 result = run(build.nesoid, *arguments)
                 self.assertEqual(result.returncode, 0, f"{build}, {arguments}: {result.stderr}")
+
+    @for_each_release(lambda release: "--short-certificate" in release.help)
+    def test_a_short_certificate_can_still_be_asked_for(self, release: Build):
+        for build in release, self.present:
+            first, second = self.folder / f"first of {build}", self.folder / f"second of {build}"
+            for folder, *arguments in ((first, "--init", "127.0.0.1:7001,127.0.0.1:7002"),
+                                       (second, "--join", first / "nesoi.join", "--port", "7002")):
+                run(build.nesoid, *arguments, "--dir", folder, "--short-certificate").check_returncode()
+                result = run("openssl", "x509", "-in", folder / "cert.pem", "-noout", "-checkend", str(825 * 86400))
+                self.assertEqual(result.stdout, "Certificate will expire\n", f"{build}: {arguments}")
 
     @for_each_release()
     def test_the_version_differs(self, release: Build):
@@ -205,6 +215,9 @@ class Api(ReleaseTest):
         if self._level >= 3:
             for number, answer in enumerate(self._use_level_3(node)):
                 yield from describe(f"request {number} of level 3", answer)
+        if self._level >= 4:
+            for number, answer in enumerate(self._use_level_4(node)):
+                yield from describe(f"request {number} of level 4", answer)
         for number, request in enumerate(FAULTY_REQUESTS):
             answer = node.ask(*request)
             yield from describe(f"{request[:2]} {number}", answer)
@@ -331,6 +344,36 @@ class Api(ReleaseTest):
         yield ask(201, "PUT", f"{own}/maintenance?force=true", {})
         yield ask(201, "PUT", f"{own}/health", {"detail": "It fails.", "duration_ms": 1000, "ttl": 300})
         for target in f"{own}/health", f"{own}/maintenance", "/policies/floor", "/policies/sites", own, path:
+            yield ask(204, "DELETE", target)
+
+    def _use_level_4(self, node: Node) -> Iterator[Answer]:
+        """Uses spellings, warnings with fields, restart budgets, turns in a service, and the states of instances."""
+        ask = partial(self._ask, node)
+        path, own, policy = "/app/budgeted", "/srv/budgeted/one", "/policies/budget"
+        used = json.loads(node.put(f"{path}/config?format=env", b"DATA=/data\n"))["updated_at"]
+        report(node, "budgeted", used, nesoi_turns=1, nesoi_files=1)
+        yield ask(201, "PUT", policy, {"name": "budget", "covers": "/srv/budgeted", "restart_budget": "25%"})
+        yield (stored := ask(200, "PATCH", path,
+                             {"for": {"eu": {"DATA": "~/eu"}}, "nesoi_spelling": {"eu": "DATA=~/eu\n"}}))
+        turn = {"version": json.loads(stored.body)["updated_at"], "state": "waiting"}
+        report(node, "budgeted", used, nesoi_turns=1, nesoi_files=1, nesoi_budget=1, nesoi_turn={path: turn})
+        place = f"{path}/rollout/turns?for={own}&in=service"
+        eventually("the instance has its place", lambda: "batches_ahead" in get_json(node, place))
+        for target in place, f"{path}?rollout_for={own}", f"/instances?path={path}&limit=1":
+            yield ask(200, "GET", target)
+        yield ask(200, "PATCH", path, {"config": {"DATA": "/other"}},
+                  {"Nesoi-Emergency": "true", "Nesoi-Reason": "why"})
+        yield ask(200, "GET", f"{path}/history?limit=1")
+        node.delete(own)
+        yield ask(201, "PUT", f"{own}/health", {"nesoi_state": "crashed", "reason": "It has exited.", "duration_ms": 1,
+                                                "uptime_ms": 1000, "nesoi_unplanned": True, "using": {path: used}})
+        eventually("the crash is listed", lambda: get_json(node, f"/instances?path={own}")["counts"] == {"crashed": 1})
+        for target in f"/instances?path={own}", "/status?path=/srv/budgeted&used_in=true":
+            yield ask(200, "GET", target)
+        node.put("/cluster/acknowledgement", {})
+        yield ask(200, "PUT", "/cluster/acknowledgement", {}, {"Nesoi-Reason": "why"})
+        yield ask(409, "PUT", "/cluster/voters", {"voters": ["0000000000000001"]})
+        for target in f"{own}/health", policy, path:
             yield ask(204, "DELETE", target)
 
     def _make_document(self, path: str) -> dict:

@@ -41,3 +41,15 @@ class MixedStatus(ReleaseTest):
             eventually("it is upgraded", lambda: new.members()[old.id]["level"] > 3)
             crash(new)
             eventually("the crash is known", lambda: get_json(old, "/instances")["counts"] == {"crashed": 1})
+
+    @for_each_release(lambda release: release.level >= 4)
+    def test_old_and_present_nodes_list_the_states_of_both_clients(self, release: Build):
+        with self.cluster(release, 2) as cluster:
+            old, new = cluster.nodes
+            self.restart(self.present, new)
+            cluster.await_meeting()
+            self.nesoi(self.present, old, "run", "--srv", "shop/web1", "--", "false", exit_code=1)
+            self.nesoi(release, new, "run", "--srv", "shop/web2", "--", "false", exit_code=1)
+            for node in old, new:
+                self.await_equal("the states", lambda: get_json(node, "/instances")["counts"], {"crashed": 2})
+                eventually("the status has them", lambda: "service-unhealthy" in str(get_json(node, "/status")))

@@ -107,3 +107,18 @@ class Patches(ReleaseTest):
             self.restart(release, node)
             self.nesoi(release, node, "set", "/app/shop", "--for", "eu", "DATA=/data")
             self.assertEqual(file_of(self.present), "DATA=/data\n")
+
+    @for_each_release(lambda release: release.level >= 4)
+    def test_each_client_delivers_the_spelling_that_the_other_has_stored(self, release: Build):
+        folder = self.folder / "git"
+        folder.mkdir()
+        (folder / "shop.env").write_text("DATA=/shop\n")
+        with self.cluster(release, 1) as cluster:
+            node, = cluster.nodes
+            for writer, reader, patch in ((release, self.present, "DATA=$HOME\n"),
+                                          (self.present, release, "DATA=~/eu\n")):
+                (folder / "shop@eu.env").write_text(patch)
+                self.nesoi(writer, node, "apply", folder, "--strict")
+                self.restart(reader, node)
+                self.assertEqual(self.nesoi(reader, node, "get", "/app/shop", "--label", "eu"), patch)
+                self.nesoi(reader, node, "diff", folder)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Rollouts with turns beside releases that have rollouts, but no turns."""
+"""Rollouts with turns beside releases that have rollouts, but no turns, and restart budgets with mixed instances."""
 
 import json
 from contextlib import ExitStack
@@ -72,6 +72,36 @@ class Turns(ReleaseTest):
 
             go_back(self, release, node)
             self.assertEqual(json.loads(node.ask("POST", f"{ROLLOUT}/abort").body)["max_unavailable"], "25%")
+
+    @for_each_release(lambda release: release.level >= 4)
+    def test_a_present_instance_follows_an_old_canary_on_an_old_node(self, release: Build):
+        self._take_turns(release, release, self.present)
+
+    @for_each_release(lambda release: release.level >= 4)
+    def test_an_old_instance_follows_a_present_canary_on_a_present_node(self, release: Build):
+        self._take_turns(self.present, self.present, release)
+
+    def _take_turns(self, nodes: Build, canary: Build, follower: Build) -> None:
+        def read_turns() -> list[str | None]:
+            hosts = get_json(node, "/srv/shop")
+            return [hosts.get(name, {}).get("nesoi_turn", {}).get("/app/shop", {}).get("state") for name in "ab"]
+
+        with self.cluster(nodes, 1) as cluster, ExitStack() as instances:
+            [node] = cluster.nodes
+            node.put("/app/shop/config", b"1")
+            node.put("/policies/shop", {"name": "shop", "covers": "/srv/shop", "restart_budget": 1})
+            files = [self.folder / f"{name}.json" for name in "ab"]
+            for client, file in zip((canary, follower), files):
+                instances.enter_context(self.running(
+                    client, node, "run", "--app", f"shop={file}", "--srv", f"shop/{file.stem}", "--ttl", "60",
+                    "--drain", "0", "--on-change", "restart", "--", "sleep", "infinity"))
+            eventually("both instances run", lambda: len(get_json(node, "/srv/shop")) == len(files))
+
+            node.put("/app/shop/config", b"2")
+            self.await_equal("the canary has its turn", read_turns, ["trying", "waiting"])
+            self.assertEqual(files[1].read_bytes(), b"1")
+            self.await_equal("both have passed", read_turns, ["passed", "passed"])
+            self.assertEqual({file.read_bytes() for file in files}, {b"2"})
 
     @staticmethod
     def _add_instance(node: Node) -> None:

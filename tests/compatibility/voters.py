@@ -1,7 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Declared voters beside a release that does not know them."""
+"""Declared voters during an upgrade, and beside a release that does not know them."""
+
+import json
 
 from support.namespaces.cluster import Cluster
 from support.namespaces.node import Node
@@ -75,6 +77,30 @@ class Voters(ReleaseTest):
             self._roll(self.present, cluster, contents)
             self._await_voters(cluster.nodes, [])
             self._declare(cluster)
+
+    @for_each_release(lambda release: release.level >= 4)
+    def test_the_voters_of_a_release_outlast_an_upgrade_and_the_way_back(self, release: Build):
+        with self.cluster(release, 3, has_key=True) as cluster:
+            contents = Contents(self, cluster).fill()
+            self.nesoi(release, cluster.nodes[0], "voters", "set")
+            for build in self.present, release:
+                self._await_voters(cluster.nodes, [node.id for node in cluster.nodes])
+                self._roll(build, cluster, contents)
+            self._await_voters(cluster.nodes, [node.id for node in cluster.nodes])
+
+    @for_each_release(lambda release: release.level >= 4)
+    def test_old_and_present_nodes_change_the_voters_for_each_other(self, release: Build):
+        with self.cluster(release, 4, has_key=True) as cluster:
+            self.restart(self.present, *cluster.nodes[2:])
+            cluster.await_meeting()
+            old, new = cluster.nodes[0], cluster.nodes[-1]
+            for node, voters in (old, cluster.nodes[:3]), (new, cluster.nodes[1:]):
+                ids = [voter.id for voter in voters]
+                answer = node.ask("PUT", "/cluster/voters", {"voters": ids})
+                self.assertEqual((answer.status, sorted(json.loads(answer.body)["voters"])), (202, sorted(ids)))
+                self._await_voters(cluster.nodes, ids)
+            self.assertEqual(old.ask("DELETE", "/cluster/voters").status, 202)
+            self._await_voters(cluster.nodes, [])
 
     def _roll(self, build: Build, cluster: Cluster, contents: Contents) -> None:
         """Gives one node after the other this build. After each step, all nodes have a majority."""
