@@ -10,9 +10,16 @@ from .machines import boot
 from .packages import (ROTATION, SETTINGS, await_new_process, await_status, describe_settings, install,
                        join_without_cluster, list_releases, show, start_instance)
 
+# The last release whose settings are conffiles, and whose package waits for its node without a time limit
+LAST_WITH_CONFFILES = "0.4.0"
+
 
 class RealLimits(upgrades.Upgrades):
     has_real_limits = True
+
+
+class FromConffiles(RealLimits):
+    release = LAST_WITH_CONFFILES
 
 
 class OtherUpgrades(unittest.TestCase):
@@ -58,7 +65,7 @@ class OtherUpgrades(unittest.TestCase):
                 self.purge()
 
     def test_deleted_settings_return_but_not_the_rotation_of_logs(self):
-        for release in (list_releases()[-1], ""):
+        for release in (LAST_WITH_CONFFILES, list_releases()[-1], ""):
             self.install_node(release)
             self.machine.run(f"sudo rm {SETTINGS} {ROTATION}")
             self.install_node()
@@ -72,14 +79,14 @@ class OtherUpgrades(unittest.TestCase):
         self.assertEqual(show(self.machine, "ActiveState"), "inactive")
 
     def test_a_link_to_the_settings_stays(self):
-        self.install_node(list_releases()[-1])
+        self.install_node(LAST_WITH_CONFFILES)
         self.machine.run(f"sudo mv {SETTINGS} /etc/ours && sudo ln -s /etc/ours {SETTINGS}")
         before = describe_settings(self.machine)
         self.install_node()
         self.assertEqual(describe_settings(self.machine), before)
 
     def test_a_node_with_a_key_never_gets_the_default_settings(self):
-        self.install_node(list_releases()[-1])
+        self.install_node(LAST_WITH_CONFFILES)
         self.machine.run(f"sudo nesoid --init 10.0.0.1 && sudo rm {SETTINGS}")
         self.assertIn("nesoid --join", self.install_node())
         self.machine.run(f"test ! -e {SETTINGS} && sudo nesoid --join nesoi.join")
@@ -90,17 +97,17 @@ class OtherUpgrades(unittest.TestCase):
         self.machine.run("sudo nesoid --init 10.0.0.1")
         before = self.machine.run(f"cat {SETTINGS}")
         self.machine.run("sudo apt install --yes --allow-downgrades -o Dpkg::Options::=--force-confold "
-                         f"./releases/nesoid_{list_releases()[-1]}-*.deb && systemctl is-active nesoid")
+                         f"./releases/nesoid_{LAST_WITH_CONFFILES}-*.deb && systemctl is-active nesoid")
         self.install_node()
         self.assertEqual(self.machine.run(f"systemctl --quiet is-active nesoid && cat {SETTINGS}"), before)
 
     def test_a_waiting_node_goes_back_as_the_manual_says_and_can_be_removed(self):
-        self.install_node(list_releases()[-1])
+        self.install_node(LAST_WITH_CONFFILES)
         self.install_node()
         join_file = self.machine.run("nesoid --init 127.0.0.1:7001 --dir other >/dev/null && cat other/nesoi.join")
         join_without_cluster(self.machine, join_file)
         self.machine.run("sudo systemctl disable --now nesoid")
-        self.install_node(list_releases()[-1])
+        self.install_node(LAST_WITH_CONFFILES)
         self.install_node()
         self.assertEqual(show(self.machine, "ActiveState"), "inactive")
         self.machine.run("sudo systemctl enable --now --no-block nesoid")
@@ -110,7 +117,7 @@ class OtherUpgrades(unittest.TestCase):
 
     def test_no_package_hangs_while_its_units_wait_for_the_network(self):
         machine = self.machine
-        install(machine, list_releases()[-1])
+        install(machine, LAST_WITH_CONFFILES)
         start_instance(machine, machine.run("sudo nesoid --init 10.0.0.1 >/dev/null && cat admin.context"))
         machine.run("sudo systemctl stop network-online.target && sudo systemd-run --unit=offline --no-block "
                     "--service-type=oneshot --property=Before=network-online.target sleep infinity")

@@ -27,9 +27,10 @@ WantedBy=nesoid.service
 
 class Upgrades(unittest.TestCase):
     has_real_limits = False
+    release = ""  # By default, the newest one
 
     def test_an_upgrade_neither_asks_nor_hangs(self):
-        release = list_releases()[-1]
+        release = self.release or list_releases()[-1]
         with boot("10.0.0.1", "10.0.0.2") as (first, second), ThreadPoolExecutor() as pool:
             list(pool.map(install, (first, second), (release, release)))
             first.run(f"sudo nesoid --init {first.address} && sudo sed -i s/52/12/ {ROTATION}")
