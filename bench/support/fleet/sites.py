@@ -15,7 +15,7 @@ from support.fleet.rollouts import APPLICATION, Participants
 from support.fleet.wire import HttpConnection, http_request
 
 CHANGES = 5  # of hosts, a second
-GATHERING_TIME = 5  # seconds, as in LatecomerRule
+GATHERING_TIME = 5  # seconds, as in TurnPlace
 
 
 def site_label(number: int) -> str:
@@ -77,7 +77,7 @@ class SiteInstances(Participants):
 
 
 class _Latecomer:
-    """Follows LatecomerRule, but has no timer, so it needs the right place from its node."""
+    """Follows TurnRule, but has no timer, so it needs the right place from its node."""
 
     def __init__(self, instances: SiteInstances, number: int):
         self._instances = instances
