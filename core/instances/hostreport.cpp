@@ -156,7 +156,6 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
     HostReport report{.support = parseRolloutSupport(document.at(host_attribute::rolloutSupport), application),
                       .takesTurns = document.at(host_attribute::turnSupport).text == "1",
                       .knowsSites = document.at(host_attribute::siteSupport).text == "1",
-                      .knowsBudget = document.at(host_attribute::budgetSupport).text == "1",
                       .isUnproven = flagMember(document, host_attribute::unproven),
                       .usedVersion = toByteArray(stringMember(used, key)),
                       .trialId = toByteArray(stringMember(document, host_attribute::trial)),

@@ -75,7 +75,6 @@ struct HostReport {
     Support support = Support::OldClient;
     bool takesTurns = false; ///< From `nesoi_turns`.
     bool knowsSites = false; ///< From `nesoi_sites`: it patches all formats, and takes turns as a latecomer.
-    bool knowsBudget = false; ///< From `nesoi_budget`.
     bool isUnproven = false; ///< From `nesoi_unproven`: it cannot show that its program has loaded a file.
     QByteArray usedVersion{};
     QByteArray trialId{}; ///< From `nesoi_trial`. It changes if `nesoi run` is started again.

@@ -92,7 +92,6 @@ struct HookRow {
     qint64 nextTry = 0;
     bool isFailing = false; ///< Its deliveries failed for too long, and have stopped.
     bool hasSecret = false;
-    bool wantsRefreshes = false;
     bool isRead = false; ///< If false, only the path is known yet.
 
     [[nodiscard]] QByteArrayView key() const { return path; }

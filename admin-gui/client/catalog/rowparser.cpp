@@ -94,7 +94,6 @@ std::optional<HookRow> parseHookRow(const QByteArray &path, QByteArrayView json)
     row.nextTry = timeIn(object, "next_try"_L1);
     row.isFailing = object.value("failing"_L1).toBool();
     row.hasSecret = object.value("secret"_L1).toBool();
-    row.wantsRefreshes = object.value("refreshes"_L1).toBool();
     row.isRead = true;
     return row;
 }
