@@ -3,6 +3,8 @@
 
 """The spelling that is stored beside a patch: when there is one, who sees it, and what other writes do with it."""
 
+import json
+
 from support.client.changes import SCHEMA, SHOP, application
 from support.needs import needs
 
@@ -44,6 +46,13 @@ class PatchSpelling(PatchTest):
             self.expect(0, "diff", self.files(name, base, eu=text))
         folder = self.files("env", "", eu="A=nesoi-secret(db)")
         self.assertEqual(self.expect(0, "diff", folder, "--print", "shop@eu").stdout, "A='nesoi-secret(db)'\n")
+
+    def test_a_write_warns_once_of_instances_that_ignore_the_spelling(self):
+        document = application("env", "DATA=/shop\n", eu={"DATA": "~/eu"})
+        version = self.node.put(SHOP, document)["updated_at"]
+        self.node.put("/srv/shop/old", {"endpoints": {}, "labels": ["eu"], "using": {SHOP: version}, "nesoi_sites": 1})
+        text = json.dumps(document | {"name": "shop", "nesoi_spelling": {"eu": "DATA=~/eu\n"}})
+        self.assertEqual(self.expect(0, "put", SHOP, "-", text=text).stderr.count("too old for the spelling"), 1)
 
     def test_diff_shows_what_the_spelling_changes_but_no_secret(self):
         self.node.request("PUT", SCHEMA, {"properties": {"HIDDEN": {"writeOnly": True}}})
