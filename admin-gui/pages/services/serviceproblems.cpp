@@ -52,23 +52,22 @@ void ServiceProblems::follow(const QByteArray &service)
 void ServiceProblems::showEntries()
 {
     const AttentionReport &report = m_status.report();
-    QList<AttentionEntry> entries;
-    for (const AttentionProblem &problem : m_status.problems()) {
-        for (const AttentionEntry &entry : QList<AttentionEntry>{problem} + problem.others) {
-            // A critical cause already says that the hosts are missing.
-            if (!entry.isOneOf({StatusType::ServiceGone, StatusType::ServiceDown}) || entry == problem.cause()
-                || problem.cause().severity != StatusSeverity::Critical)
-                entries << entry;
-        }
-    }
     QStringList lines;
     std::optional<Place> cause;
-    for (const AttentionEntry &entry : entries) {
+    const auto add = [&](const AttentionEntry &entry, const AttentionEntry &itsCause) {
         // The header already counts the hosts that have expired or are out of service.
-        if (!entry.service().isEmpty() && !entry.isOneOf({StatusType::HostsExpired, StatusType::HostsDisabled}))
+        const bool isCounted = entry.isOneOf({StatusType::HostsExpired, StatusType::HostsDisabled});
+        const bool isExplained = entry.isOneOf({StatusType::ServiceGone, StatusType::ServiceDown})
+            && &entry != &itsCause && itsCause.severity == StatusSeverity::Critical;
+        if (!entry.service().isEmpty() && !isCounted && !isExplained)
             lines << StatusTexts::describe(entry).summary;
         if (entry.details.contains(u"changed_at"))
             cause = placeOfEntry(entry);
+    };
+    for (const AttentionProblem &problem : m_status.problems()) {
+        add(problem, problem.cause());
+        for (const AttentionEntry &other : problem.others)
+            add(other, problem.cause());
     }
     setVisible(!lines.isEmpty() || !report.unhealthy.isEmpty());
     if (!report.coversResources())
