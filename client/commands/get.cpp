@@ -323,9 +323,13 @@ int ResourcePrinter::printHosts(const std::string &path)
         (*row)[1] = listed.contains(row->front()) ? listed[row->front()] : "expired";
     if (const std::optional<int> exitCode = markDisabledHosts(path, rows))
         return *exitCode;
-    const InstanceList list(m_common.nodes, withoutQuery(path), hasMarks ? 100'000 : 1000);
-    const HttpRequest request = commandRequest("GET", "/status?limit=100000&path=" + withoutQuery(path));
-    const ConfigValue status = parseResponse(sendAndWait(m_requester.loop(), m_common.nodes, request).body);
+    const int limit = hasMarks ? 100'000 : 1000;
+    const InstanceList list(m_common.nodes, withoutQuery(path), limit);
+    const HttpRequest request
+        = commandRequest("GET", "/status?limit=" + std::to_string(limit) + "&path=" + withoutQuery(path));
+    const ConfigValue status = hasMarks || !list.instances().empty()
+        ? parseResponse(sendAndWait(m_requester.loop(), m_common.nodes, request).body)
+        : ConfigValue();
     const std::vector<std::string> causes
         = hasMarks ? markUnhealthyHosts(path, list, status, rows) : std::vector<std::string>();
     for (const std::size_t column : {6U, 5U, 4U, 3U}) { // Most services do not have them.
