@@ -118,9 +118,10 @@ int logError(std::string_view message, ExitCode exitCode)
     return exitCode;
 }
 
-void logWarnings(std::string_view header)
+void logWarning(const std::string &text)
 {
-    logWarnings(WarningHeaders{std::string(header)}.parse());
+    if (!text.empty())
+        log("Warning: " + text);
 }
 
 void logWarnings(const ApiWarnings &warnings, std::string_view restored)

@@ -41,8 +41,7 @@ void log(std::string_view message);
 /// Logs why a command fails, and returns this exit code.
 [[nodiscard]] int logError(std::string_view message, ExitCode exitCode = Failure);
 
-/// Prints each message in the header Nesoi-Warning.
-void logWarnings(std::string_view header);
+void logWarning(const std::string &text); ///< Prints nothing for an empty text.
 /// restored: the timestamp of the version that an undo brings back. The advice to return to it is left out.
 void logWarnings(const ApiWarnings &warnings, std::string_view restored = {});
 

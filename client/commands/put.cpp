@@ -143,7 +143,7 @@ int putFile(CommonOptions &common, const PutOptions &options)
     if (isConfigPath(path))
         warnOfDocumentAsFile(*body);
     if (options.isDryRun) {
-        logWarnings(chosen.warning);
+        logWarning(chosen.warning);
         return runDry(common.nodes, commandRequest("PUT", target, *body), {options.showsSecrets, common.printsJson});
     }
     AffectedInstances affected(common.nodes, {path});
@@ -153,7 +153,7 @@ int putFile(CommonOptions &common, const PutOptions &options)
             suggestOtherWrite(options, *body);
         return requester.exitCode();
     }
-    logWarnings(chosen.warning);
+    logWarning(chosen.warning);
     if (requester.status() != 201)
         affected.logChange(path);
     if (isConfigPath(path)) // Compat(0.1.0): Its `nesoi run` delivers only JSON.

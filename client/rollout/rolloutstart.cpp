@@ -485,7 +485,7 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     if (!format) {
         const NewFileFormat chosen = formatOfNewFile(file, *bytes, before);
         format = chosen.format;
-        logWarnings(chosen.warning);
+        logWarning(chosen.warning);
     }
     return rollOutChange(nodes, before, {application, *std::move(bytes), *format, current.etag}, file, options)
         .exitCode;

@@ -29,8 +29,8 @@ struct RefusalTally {
     RefusalRule rule{};
     qint64 instances = 0; ///< Only counted if one has refused the version.
     qint64 blaming = 0; ///< Those that have refused it.
-    std::vector<RecordPointer>
-        returned{}; ///< The hosts that have refused it, and run the version that it has replaced.
+    /// The hosts that have refused it, and run the version that it has replaced.
+    std::vector<RecordPointer> returned{};
     HostCause cause{}; ///< Of one that has returned.
     std::set<ResourcePath> services{}; ///< Of the instances.
     std::vector<qint64> restarts{}; ///< Instance::since of those that are restarting.

@@ -387,11 +387,13 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
         path.text(),
         {{u"count"_s, overdue}, {u"instances"_s, counts.total()}, {u"host"_s, QString::fromLatin1(overdueHost)}},
         overdueSince});
-    if (const qint64 waiting = late[LateState::Waiting]; waiting > 0)
-        outdated.specify(waiting >= overdue ? StatusSituation::CatchingUp : outdated.situation, u"waiting", waiting);
+    const qint64 waiting = late[LateState::Waiting];
+    if (waiting > 0)
+        outdated.details[u"waiting"] = waiting;
     if (returning > 0)
-        outdated.specify(returning >= overdue ? StatusSituation::Returning : outdated.situation, u"returning",
-                         returning);
+        outdated.details[u"returning"] = returning;
+    if (std::max(waiting, returning) >= overdue)
+        outdated.situation = returning >= overdue ? StatusSituation::Returning : StatusSituation::CatchingUp;
     return entries;
 }
 

@@ -5,7 +5,6 @@
 
 #include "common/files/formats/parsers.h"
 #include "common/files/formats/readers.h"
-#include "common/text/spelling.h"
 
 #include <algorithm>
 #include <functional>

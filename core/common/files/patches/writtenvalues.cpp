@@ -8,7 +8,6 @@
 #include "common/files/formats/parsers.h"
 #include "common/files/formats/readers.h"
 #include "common/files/patches/patches.h"
-#include "common/text/spelling.h"
 #include "common/values/memberindex.h"
 #include "common/values/secretreferences.h"
 
