@@ -4,7 +4,7 @@
 # nesoi, the client for application hosts and containers. It needs no Qt, and of core only result.h and common.
 
 # The decisions of `nesoi run`. The simulator links them without the rest of the client.
-file(GLOB rules CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} base/offer.cpp rules/*.cpp)
+file(GLOB_RECURSE rules CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} base/offer.cpp rules/*.cpp)
 list(REMOVE_ITEM rules rules/masterrule.cpp) # It needs base/document.
 add_library(nesoi-rules STATIC ${rules})
 nesoi_options(nesoi-rules)

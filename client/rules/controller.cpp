@@ -16,9 +16,9 @@ namespace
 {
 
 /// A bad version may have arrived during an outage, which has made the earlier one fail, too.
-constexpr Controller::Duration maxAcquittalTime = 5min;
-/// Such a version would outlast a short outage by minutes. So its acquittals begin with this time, and double.
-constexpr Controller::Duration minAcquittalTime = 30s;
+constexpr Controller::Duration maxComparisonPause = 5min;
+/// Such a version would outlast a short outage by minutes. So it first stays for this time, which then doubles.
+constexpr Controller::Duration minComparisonPause = 30s;
 
 } // namespace
 
@@ -65,15 +65,15 @@ void Controller::advanceTo(Time now)
         m_doubt.reset();
         m_trial.setCandidate(nullptr, now);
         const RefusedVersion failure{HostCause::Check, "The health check has been failing since the change."};
-        if (m_program == Program::Running && !blame(failure, now) && isLoaded() && !acquitRotations(failure, now))
-            acquit(failure, now);
+        if (m_program == Program::Running && !fallBack(failure, now) && isLoaded() && !restoreRotations(failure, now))
+            restore(failure, now);
     }
-    if (now >= m_acquittalsEnd.value_or(Time::max())) {
+    if (now >= m_comparesAgainAt.value_or(Time::max())) {
         for (Ledger &ledger : m_ledgers) {
-            ledger.endAcquittals(HostCause::Check);
-            ledger.endAcquittals(HostCause::Reload);
+            ledger.compareAgain(HostCause::Check);
+            ledger.compareAgain(HostCause::Reload);
         }
-        m_acquittalsEnd.reset();
+        m_comparesAgainAt.reset();
     }
 }
 
@@ -101,11 +101,11 @@ const Ledger *Controller::doubtedLedger() const
 {
     const Ledger *doubted = nullptr;
     for (const Ledger &ledger : m_ledgers) {
-        const Ledger::Entry *culprit = ledger.culprit(HostCause::Check);
+        const Ledger::Entry *entry = ledger.likelyCause(HostCause::Check);
         if (ledger.doubtState() == DoubtState::Comparing
-            || (culprit && (culprit->kind != Ledger::Kind::Stored || !culprit->healthyFor)))
+            || (entry && (!entry->isRegular() || !entry->evidence.mayBeGood())))
             return nullptr;
-        if (culprit && ledger.m_options.hasPeers && !ledger.m_isDisplaced)
+        if (entry && ledger.canAskPeers())
             doubted = &ledger;
     }
     return doubted;
@@ -217,7 +217,7 @@ bool Controller::retryReload(Time now)
         return false;
     for (Ledger &ledger : m_ledgers) {
         if (decision == ReloadRule::Retry::Reexamine)
-            ledger.endAcquittals(HostCause::Reload);
+            ledger.compareAgain(HostCause::Reload);
     }
     if (m_delivery == Delivery::Failed)
         m_delivery = Delivery::Written;
@@ -230,7 +230,7 @@ Controller::Files Controller::compareFiles(Files renderings) const
 {
     Files files = renderings;
     for (const Ledger &ledger : m_ledgers) {
-        if (ledger.m_options.content == Ledger::Content::OnlyTemplates)
+        if (ledger.options().content == Ledger::Content::OnlyTemplates)
             continue;
         if (!ledger.wanted())
             return Files::Unavailable;
@@ -251,7 +251,7 @@ std::optional<Controller::Time> Controller::dueTime() const
 {
     std::vector<std::optional<Time>> times;
     if (isRunning() && !isReloading())
-        times = {m_writeAt, failsAt(), m_reloads.retryAt(), m_acquittalsEnd};
+        times = {m_writeAt, failsAt(), m_reloads.retryAt(), m_comparesAgainAt};
     else if (m_program == Program::Waiting && !isReloading())
         times = {m_writeAt};
     for (const Ledger &ledger : m_ledgers)
@@ -263,7 +263,7 @@ std::optional<Controller::Time> Controller::dueTime() const
 void Controller::written(Ledger &ledger, const SharedOffer &offer, Time now)
 {
     assert(!isReloading());
-    if (ledger.m_options.content != Ledger::Content::OnlyTemplates && ledger.hasChanged())
+    if (ledger.options().content != Ledger::Content::OnlyTemplates && ledger.hasChanged())
         m_delivery = Delivery::Written;
     ledger.write(offer, now);
 }
@@ -288,17 +288,13 @@ void Controller::started(bool owesReload, Time now)
 
 void Controller::confirmFiles()
 {
-    for (Ledger &ledger : m_ledgers)
-        ledger.m_lastConfirmed.reset();
+    std::ranges::for_each(m_ledgers, &Ledger::confirm);
 }
 
 void Controller::loaded(Time now)
 {
-    for (Ledger &ledger : m_ledgers) {
-        const bool isUntold = m_options.notice == Notice::None && !ledger.m_options.waitsForStart;
-        if (isUntold && ledger.written() && !ledger.m_lastConfirmed) // Ledger::load() undoes this for equal content.
-            ledger.m_lastConfirmed = ledger.m_loadedOffer;
-    }
+    if (m_options.notice == Notice::None)
+        std::ranges::for_each(m_ledgers, &Ledger::leaveUnconfirmed);
     m_delivery = Delivery::Loaded;
     load(now);
     followTrial(now);
@@ -319,25 +315,25 @@ void Controller::reloadSucceeded(Time now)
 {
     assert(isReloading());
     if (m_reloads.succeed())
-        std::ranges::for_each(m_ledgers, &Ledger::retrySuspect);
+        std::ranges::for_each(m_ledgers, &Ledger::retryReload);
     m_reloads.scheduleRetry(true, now); // For renderings that are held back
     loaded(now);
 }
 
-Controller::Verdict Controller::reloadFailed(const RefusedVersion &failure, bool isConclusive, Time now)
+Controller::ReloadFailure Controller::reloadFailed(const RefusedVersion &failure, bool isConclusive, Time now)
 {
     assert(isReloading());
     m_delivery = Delivery::Failed;
     m_reloads.scheduleRetry(true, now);
     if (m_reloads.fail(std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload), now))
-        return Verdict::Excused;
+        return ReloadFailure::MayBeStarting;
     if (!isConclusive || !isRunning())
-        return Verdict::Ignored;
-    if (!blame(failure, now) && !acquit(failure, now))
-        return Verdict::Unexplained;
+        return ReloadFailure::Ignored;
+    if (!fallBack(failure, now) && !restore(failure, now))
+        return ReloadFailure::Unexplained;
     m_delivery = Delivery::Written; // The next version needs its own attempt, even if it has the same content.
     hurry();
-    return Verdict::OtherFiles;
+    return ReloadFailure::OtherFiles;
 }
 
 void Controller::beginChecks(bool isJustStarted, Time now)
@@ -356,7 +352,7 @@ Controller::Duration Controller::checked(bool isHealthy, Time now)
         m_lastCheck = check;
         m_hasCompared &= !isHealthy;
         if (isHealthy)
-            m_acquittalTime = {};
+            m_comparisonPause = {};
         for (Ledger &ledger : m_ledgers) {
             if (isHealthy)
                 ledger.noteHealth(m_options.hasHealthCheck, now);
@@ -388,65 +384,67 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     // A reload may have killed the program, and the failure of its command may already have brought the old files back.
     const bool wasReloading = hasCommand() && !isLoaded() && m_options.fallback > Duration();
     const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
-    if (isExplained || blame(failure, now) || wasReloading || acquitRotations(failure, now)
+    if (isExplained || fallBack(failure, now) || wasReloading || restoreRotations(failure, now)
         || (failure.exitCode != 0 && skipQueues(!isHealthy())))
         return restart(now);
-    acquit(failure, now);
+    restore(failure, now);
     stop(now);
 }
 
 /// Blames all candidates, or else all stored versions on trial. Returns false if there is none.
-bool Controller::blame(const RefusedVersion &failure, Time now)
+bool Controller::fallBack(const RefusedVersion &failure, Time now)
 {
-    // A version that was never healthy must not take those of other applications with it that were healthy until then.
-    const bool hasUntried = std::ranges::any_of(m_ledgers, [&failure](const Ledger &ledger) {
-        const Ledger::Entry *culprit = ledger.culprit(failure.cause);
-        return culprit && !culprit->healthyFor;
-    });
-    for (const Ledger::Kind lastKind : {Ledger::Kind::Late, Ledger::Kind::Stored}) {
-        bool isExplained = false;
-        for (Ledger &ledger : m_ledgers) {
-            const Ledger::Entry *culprit = ledger.culprit(failure.cause);
-            if (!hasUntried || !culprit || !culprit->healthyFor)
-                isExplained |= ledger.blame(failure, lastKind, now);
-        }
-        if (isExplained) {
-            hurry();
-            return true;
-        }
+    std::vector<Ledger *> causes;
+    for (Ledger &ledger : m_ledgers) {
+        ledger.noteFailure(failure.cause, now);
+        if (ledger.likelyCause(failure.cause))
+            causes.push_back(&ledger);
     }
-    return false;
+    const auto spareIfOthersRemain = [&](bool (*isSpared)(const Ledger::Entry &)) {
+        const auto matches = [&](const Ledger *ledger) { return isSpared(*ledger->likelyCause(failure.cause)); };
+        if (!std::ranges::all_of(causes, matches))
+            std::erase_if(causes, matches);
+    };
+    // A version that was never healthy must not take those of other applications with it that were healthy until then.
+    spareIfOthersRemain([](const Ledger::Entry &entry) { return entry.evidence.mayBeGood(); });
+    spareIfOthersRemain([](const Ledger::Entry &entry) { return entry.isRegular(); });
+    bool isExplained = false;
+    for (Ledger *ledger : causes)
+        isExplained |= ledger->fallBack(failure, now);
+    if (isExplained)
+        hurry();
+    return isExplained;
 }
 
-/// An old password may have been removed. That must not acquit the versions that have fallen back with its rotation.
-bool Controller::acquitRotations(const RefusedVersion &failure, Time now)
+/// An old password may have been removed. That must not restore the versions that have fallen back with its rotation.
+bool Controller::restoreRotations(const RefusedVersion &failure, Time now)
 {
-    const bool hasOtherSuspect = std::ranges::any_of(m_ledgers, [&failure](const Ledger &ledger) {
+    const bool comparesOthers = std::ranges::any_of(m_ledgers, [&failure](const Ledger &ledger) {
         return ledger.isReturning() && !ledger.hasLeftRotation(failure.cause);
     });
-    bool hasAcquitted = false;
+    bool hasRestored = false;
     for (Ledger &ledger : m_ledgers) {
-        if (hasOtherSuspect && ledger.hasLeftRotation(failure.cause))
-            hasAcquitted |= ledger.acquit(failure, now);
+        if (comparesOthers && ledger.hasLeftRotation(failure.cause))
+            hasRestored |= ledger.restore(failure, now);
     }
-    if (hasAcquitted)
+    if (hasRestored)
         hurry();
-    return hasAcquitted;
+    return hasRestored;
 }
 
 /// Call it only if no version is to blame, or two applications would bring each other's refused version back.
-bool Controller::acquit(const RefusedVersion &failure, Time now)
+bool Controller::restore(const RefusedVersion &failure, Time now)
 {
-    bool hasAcquitted = false;
+    bool hasRestored = false;
     for (Ledger &ledger : m_ledgers)
-        hasAcquitted |= ledger.acquit(failure, now);
-    if (hasAcquitted && !m_acquittalsEnd)
-        m_acquittalsEnd = now + maxAcquittalTime;
-    if (hasAcquitted && std::ranges::any_of(m_ledgers, &Ledger::hasWeakAcquittal)) {
-        m_acquittalTime = std::clamp(2 * m_acquittalTime, minAcquittalTime, maxAcquittalTime);
-        m_acquittalsEnd = std::min(*m_acquittalsEnd, now + m_acquittalTime);
+        hasRestored |= ledger.restore(failure, now);
+    if (hasRestored && !m_comparesAgainAt)
+        m_comparesAgainAt = now + maxComparisonPause;
+    if (hasRestored && std::ranges::any_of(m_ledgers, &Ledger::hasRestoredBadVersion)) {
+        m_comparisonPause = std::clamp(2 * m_comparisonPause, minComparisonPause, maxComparisonPause);
+        m_comparesAgainAt = std::min(*m_comparesAgainAt, now + m_comparisonPause);
     }
-    return hasAcquitted;
+    return hasRestored;
 }
 
 void Controller::readyToRestart()
@@ -464,16 +462,17 @@ void Controller::askedToExit()
         m_program = Program::Stopping;
 }
 
-void Controller::judgeStop(Time now)
+void Controller::stoppedFromOutside(Time now)
 {
     const RefusedVersion failure{HostCause::Check, "It was stopped while its health check was failing."};
     // The next process would wait for a comparison again, and might be stopped as early.
     if (m_doubt && advice() != DoubtAdvice::Keep && now >= m_trial.failsAt().value_or(Time::max()))
-        blame(failure, now);
+        fallBack(failure, now);
     for (Ledger &ledger : m_ledgers) {
         const bool isCanary = ledger.turn().reason() == TurnReason::Budget && ledger.turn().place().isUntried;
-        if (isRunning() && !isHealthy())
-            ledger.blame(failure, isCanary ? Ledger::Kind::Late : Ledger::Kind::Candidate, now);
+        const Ledger::Entry *entry = ledger.likelyCause(failure.cause);
+        if (isRunning() && !isHealthy() && entry && (entry->isCandidate() || (isCanary && entry->isLate())))
+            ledger.fallBack(failure, now);
     }
 }
 
@@ -490,10 +489,7 @@ void Controller::halt(Program next, Time now)
 
 bool Controller::isFallingBack() const
 {
-    return std::ranges::any_of(m_ledgers, [](const Ledger &ledger) {
-        const Ledger::Entry *loaded = ledger.m_loaded;
-        return loaded && hasFailedTrial(loaded->state) && !isUsable(loaded->state);
-    });
+    return std::ranges::any_of(m_ledgers, &Ledger::isFallingBack);
 }
 
 bool Controller::isTrying() const
@@ -503,9 +499,7 @@ bool Controller::isTrying() const
 
 bool Controller::isTryingCandidate() const
 {
-    return std::ranges::any_of(m_ledgers, [](const Ledger &ledger) {
-        return ledger.isTrying() && ledger.m_written->kind == Ledger::Kind::Candidate;
-    });
+    return std::ranges::any_of(m_ledgers, &Ledger::isTryingCandidate);
 }
 
 } // namespace nesoi::client

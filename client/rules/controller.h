@@ -4,7 +4,7 @@
 #pragma once
 
 #include "rules/doubtrule.h"
-#include "rules/ledger.h"
+#include "rules/ledger/ledger.h"
 #include "rules/reloadrule.h"
 #include "rules/trialrule.h"
 
@@ -70,8 +70,8 @@ public:
         std::vector<SharedOffer> versions{}; ///< What the files should hold, in the order of addLedger()
     };
 
-    enum class Verdict {
-        Excused, ///< The service may not have started yet.
+    enum class ReloadFailure {
+        MayBeStarting, ///< The service may not have started yet.
         Ignored, ///< `nesoi run` is being stopped.
         OtherFiles,
         Unexplained, ///< No version is to blame. If a rendering is, replace it and call hurry().
@@ -111,7 +111,7 @@ public:
     void reloadStarted(Time now) { m_reloads.commandStarted(now); }
     void reloadSucceeded(Time now);
     /// isConclusive: false if the command may only have waited for the stop of this process.
-    Verdict reloadFailed(const RefusedVersion &failure, bool isConclusive, Time now);
+    ReloadFailure reloadFailed(const RefusedVersion &failure, bool isConclusive, Time now);
 
     /// isJustStarted: false if the program may have been running for a while.
     void beginChecks(bool isJustStarted, Time now);
@@ -124,7 +124,7 @@ public:
     void readyToRestart();
     void askedToExit();
     /// The program was told to exit. A liveness probe does that, too, so this refuses a candidate that is not healthy.
-    void judgeStop(Time now);
+    void stoppedFromOutside(Time now);
     void restart(Time now) { halt(Program::Restarting, now); }
     void stop(Time now) { halt(Program::Stopping, now); }
 
@@ -158,9 +158,9 @@ private:
     bool skipQueues(bool cannotStart);
     [[nodiscard]] const Ledger *doubtedLedger() const;
     [[nodiscard]] std::optional<Time> failsAt() const;
-    bool blame(const RefusedVersion &failure, Time now);
-    bool acquitRotations(const RefusedVersion &failure, Time now);
-    bool acquit(const RefusedVersion &failure, Time now);
+    bool fallBack(const RefusedVersion &failure, Time now);
+    bool restoreRotations(const RefusedVersion &failure, Time now);
+    bool restore(const RefusedVersion &failure, Time now);
     void halt(Program next, Time now);
     [[nodiscard]] Files compareFiles(Files renderings) const;
     [[nodiscard]] std::vector<SharedOffer> wantedVersions() const;
@@ -178,8 +178,8 @@ private:
     Check m_firstCheck = Check::None;
     Check m_lastCheck = Check::None;
     std::optional<Time> m_writeAt; ///< Set while a change waits for --splay, or for another attempt
-    std::optional<Time> m_acquittalsEnd;
-    Duration m_acquittalTime{}; ///< Of the last weak acquittal in this outage
+    std::optional<Time> m_comparesAgainAt;
+    Duration m_comparisonPause{}; ///< The last one in this outage for a version that is probably bad
 };
 
 } // namespace nesoi::client

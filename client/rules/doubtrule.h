@@ -18,7 +18,7 @@ class DoubtRule
 public:
     using Time = std::chrono::steady_clock::time_point;
 
-    static constexpr std::chrono::seconds patience{60}; ///< For a verdict
+    static constexpr std::chrono::seconds patience{60}; ///< For the result of that comparison
     /// An instance that is told to compare first waits for the reports of those that have failed with it.
     static constexpr std::chrono::seconds gatheringTime{2};
 

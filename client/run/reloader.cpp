@@ -87,16 +87,16 @@ void Reloader::processResult(const std::optional<BackgroundCommand::Fault> &faul
 
 void Reloader::processFailure(const BackgroundCommand::Fault &fault)
 {
-    using enum Controller::Verdict;
+    using enum Controller::ReloadFailure;
     const std::string detail = "The " + m_options.reloadOption() + " command " + fault.text;
     const RefusedVersion failure{HostCause::Reload, detail, {}, fault.exitCode};
-    const auto verdict = m_controller.reloadFailed(failure, !m_isStopping || fault.exitCode, Clock::now());
-    if (verdict == OtherFiles)
+    const auto result = m_controller.reloadFailed(failure, !m_isStopping || fault.exitCode, Clock::now());
+    if (result == OtherFiles)
         return;
-    if (verdict == Unexplained && m_applications.blameRenderings(failure))
+    if (result == Unexplained && m_applications.blameRenderings(failure))
         return m_controller.hurry();
     const char *usually = m_options.reloadInterrupts ? "later, but not while a health check passes." : "later.";
-    log(detail + (verdict == Excused ? " The program may not have started yet." : "")
+    log(detail + (result == MayBeStarting ? " The program may not have started yet." : "")
         + " The files stay, and nesoi tries again " + (m_isStopping ? "at its next start." : usually));
 }
 

@@ -154,7 +154,7 @@ void Runner::carryOut(const Controller::Plan &plan)
 void Runner::noteStop(bool mayHaveFailed)
 {
     if (mayHaveFailed)
-        m_controller.judgeStop(Clock::now());
+        m_controller.stoppedFromOutside(Clock::now());
     if (m_reporter)
         m_reporter->noteStop();
     reconcileSoon();

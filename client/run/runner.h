@@ -52,7 +52,7 @@ protected:
     /// Call it before a restart, because a floor cannot hold a deleted host. Returns the time until the host has
     /// expired and is drained, or nothing if the caller must delete it.
     [[nodiscard]] std::optional<Clock::duration> letHostExpire();
-    /// The program was told to exit. mayHaveFailed: see Controller::judgeStop().
+    /// The program was told to exit. mayHaveFailed: see Controller::stoppedFromOutside().
     void noteStop(bool mayHaveFailed = true);
 
     /// Updates the attributes of the host, if there is one.

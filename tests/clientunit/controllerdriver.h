@@ -97,11 +97,11 @@ struct ControllerDriver {
         controller.reloadSucceeded(now);
         act();
     }
-    Controller::Verdict failReload()
+    Controller::ReloadFailure failReload()
     {
-        const Controller::Verdict verdict = controller.reloadFailed({HostCause::Reload, ""}, true, now);
+        const Controller::ReloadFailure result = controller.reloadFailed({HostCause::Reload, ""}, true, now);
         act();
-        return verdict;
+        return result;
     }
     void check(bool isHealthy) { controller.checked(isHealthy, now); }
     /// Lets the health check fail until that has an effect, if it has any.

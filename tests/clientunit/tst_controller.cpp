@@ -21,7 +21,7 @@ namespace
 
 using Driver = ControllerDriver;
 using Notice = Controller::Notice;
-using Verdict = Controller::Verdict;
+using ReloadFailure = Controller::ReloadFailure;
 
 constexpr Controller::Options signalled{.notice = Notice::Direct, .hasHealthCheck = true, .ttl = 10s};
 constexpr Controller::Options guarded{.notice = Notice::Direct, .hasHealthCheck = true, .ttl = 10s, .fallback = 1min};
@@ -163,7 +163,7 @@ private Q_SLOTS:
         QVERIFY(instance.ledger.refusal() && instance.ledgers[1]->refusal() && !instance.ledgers[2]->refusal());
     }
 
-    void failureThatAnotherApplicationExplainsAcquitsNothing()
+    void failureThatAnotherApplicationExplainsRestoresNothing()
     {
         Driver instance = running(guarded, 2);
         instance.deliver("v2", "bad");
@@ -176,11 +176,11 @@ private Q_SLOTS:
 
     // Reload commands
 
-    void suspectIsRefusedOnlyWhenTheOldFilesHaveLoaded()
+    void versionIsRefusedOnlyWhenTheOldFilesHaveLoaded()
     {
         Driver instance = running(reloaded, 2);
         instance.deliver("v2", "bad");
-        QCOMPARE(instance.failReload(), Verdict::OtherFiles);
+        QCOMPARE(instance.failReload(), ReloadFailure::OtherFiles);
         QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.refused(), "none");
         QVERIFY(!instance.ledger.memory().refusal);
@@ -189,13 +189,13 @@ private Q_SLOTS:
         QVERIFY(!instance.ledgers[1]->refusal());
     }
 
-    void suspectIsAcquittedIfTheOldFilesFailToo()
+    void versionIsRestoredIfTheOldFilesFailToo()
     {
         Driver instance = running(reloaded);
         instance.deliver("v2", "next");
         instance.failReload();
-        QCOMPARE(instance.failReload(), Verdict::OtherFiles);
-        QCOMPARE(instance.failReload(), Verdict::Unexplained);
+        QCOMPARE(instance.failReload(), ReloadFailure::OtherFiles);
+        QCOMPARE(instance.failReload(), ReloadFailure::Unexplained);
         QCOMPARE(instance.wanted(), "next");
         QCOMPARE(instance.ledger.usedVersion(), "v1");
         instance.wait(1s);
@@ -271,13 +271,13 @@ private Q_SLOTS:
         }
     }
 
-    void suspectGetsOneMoreAttemptIfTheServiceWasDown()
+    void versionGetsOneMoreAttemptIfTheServiceWasDown()
     {
         Driver instance = running(beside);
         instance.deliver("v2", "bad");
         for (const char *next : {"bad", "good"}) {
-            QCOMPARE(instance.failReload(), Verdict::OtherFiles);
-            QCOMPARE(instance.failReload(), Verdict::Excused);
+            QCOMPARE(instance.failReload(), ReloadFailure::OtherFiles);
+            QCOMPARE(instance.failReload(), ReloadFailure::MayBeStarting);
             instance.check(true);
             instance.act();
             instance.passReload();
@@ -382,7 +382,7 @@ private Q_SLOTS:
         QVERIFY(instance.ledger.refusal());
     }
 
-    void lateVersionIsAcquittedIfTheEarlierOneFailsToo()
+    void lateVersionIsRestoredIfTheEarlierOneFailsToo()
     {
         Driver instance = latecomer();
         for (const char *next : {"good", "late"}) {

@@ -95,7 +95,7 @@ private Q_SLOTS:
             peer.runSecondVersion();
             peer.place->advice = advice;
             peer.live(failing, false);
-            peer.controller.judgeStop(peer.now);
+            peer.controller.stoppedFromOutside(peer.now);
             return peer.wanted();
         };
         QCOMPARE(wantedAfterStop(DoubtAdvice::Wait, 20s), "v1");
@@ -136,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(peer.ledger.fallbacks(), std::vector{peer.ledger.good()});
     }
 
-    void aRemovedPasswordAcquitsOnlyItsRotation()
+    void aRemovedPasswordRestoresOnlyItsRotation()
     {
         Peer peer;
         Ledger &other = peer.addApplication({.hasPeers = true});
@@ -294,7 +294,7 @@ private Q_SLOTS:
         peer.enqueue();
         peer.live(6s, true);
         peer.live(3s, false);
-        peer.controller.judgeStop(peer.now);
+        peer.controller.stoppedFromOutside(peer.now);
         QCOMPARE(peer.refused(), "v2 check");
     }
 };

@@ -33,7 +33,7 @@ Names takeVersions(Driver &instance, VersionState state)
 {
     Names versions;
     for (const Ledger::Transition &transition : instance.ledger.takeTransitions()) {
-        if (transition.to.state == state)
+        if (transition.to.state() == state)
             versions.push_back(transition.to.offer->version());
     }
     return versions;
@@ -48,7 +48,7 @@ Driver running(Ledger::Options options = plain, Controller::Options program = si
         instance.passVerification();
     instance.act();
     instance.check(true);
-    takeVersions(instance, VersionState::Accepted);
+    takeVersions(instance, VersionState::Ready);
     return instance;
 }
 
@@ -95,12 +95,12 @@ private Q_SLOTS:
     {
         Driver instance = running();
         instance.put("v2", "next");
-        QCOMPARE(takeVersions(instance, VersionState::Accepted), Names{"v2"});
+        QCOMPARE(takeVersions(instance, VersionState::Ready), Names{"v2"});
         QCOMPARE(instance.wanted(), "next");
         QVERIFY(instance.ledger.hasChanged());
         instance.act();
         QVERIFY(!instance.ledger.hasChanged());
-        QVERIFY(takeVersions(instance, VersionState::Accepted).empty());
+        QVERIFY(takeVersions(instance, VersionState::Ready).empty());
     }
 
     void newVersionOfTheSameFileChangesOnlyWhatTheHostReports()
@@ -223,10 +223,10 @@ private Q_SLOTS:
         Driver instance(signalled, verified);
         instance.put("v1", "bad");
         instance.failVerification();
-        QCOMPARE(takeVersions(instance, VersionState::Rejected), Names{"v1"});
+        QCOMPARE(takeVersions(instance, VersionState::Invalid), Names{"v1"});
         QCOMPARE(instance.toVerifyAgain(), "bad");
         instance.failVerification();
-        QVERIFY(takeVersions(instance, VersionState::Rejected).empty());
+        QVERIFY(takeVersions(instance, VersionState::Invalid).empty());
     }
 
     void localCopyTakesThePlaceOfARefusedFirstVersion()
@@ -262,7 +262,7 @@ private Q_SLOTS:
     {
         Driver instance = running();
         instance.rollOut("v2", "new");
-        QCOMPARE(takeVersions(instance, VersionState::Accepted), Names{"v2"});
+        QCOMPARE(takeVersions(instance, VersionState::Ready), Names{"v2"});
         QCOMPARE(instance.wanted(), "new");
         QCOMPARE(instance.good(), "good");
         QVERIFY(!instance.ledger.isTrying());

@@ -34,7 +34,7 @@ struct Guarded : ControllerDriver {
 
     /// The file of each version is its name.
     void reload(const std::string &version) { deliver(version, version); }
-    /// Returns the file that the program gets, "acquitted" or "nothing".
+    /// Returns the file that the program gets, "restored" or "nothing".
     std::string fail(const std::string &cause = "exit")
     {
         const std::string before = wanted();
@@ -45,7 +45,7 @@ struct Guarded : ControllerDriver {
         act();
         if (wanted() == before)
             return "nothing";
-        return ledger.refusal() ? wanted() : "acquitted";
+        return ledger.refusal() ? wanted() : "restored";
     }
 
     /// Lets one health check fail. Returns whether the next one follows sooner than usual, because its result matters.
@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(program.fail(), "v3");
         QCOMPARE(program.fail(), "v1");
         QCOMPARE(program.refusedVersion(), "v4");
-        QCOMPARE(program.fail(), "acquitted");
+        QCOMPARE(program.fail(), "restored");
     }
 
     void newVersionIsNotBlamedIfTheOldOneFailsToo()
@@ -139,7 +139,7 @@ private Q_SLOTS:
             program.reload("v2");
             QCOMPARE(program.fail(cause), "v1");
             QVERIFY(program.isWatched());
-            QCOMPARE(program.fail(cause), "acquitted");
+            QCOMPARE(program.fail(cause), "restored");
             QCOMPARE(program.refusedVersion(), "none");
         }
     }
@@ -157,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(program.refusedVersion(), "v2");
     }
 
-    void acquittedVersionIsBlamedForItsHealthOnlyAfterASuccess()
+    void restoredVersionIsBlamedForItsHealthOnlyAfterASuccess()
     {
         Guarded program;
         program.reload("v2");
@@ -218,12 +218,12 @@ private Q_SLOTS:
         QCOMPARE(program.refusedVersion(), "v4");
     }
 
-    void acquittalIsExaminedAgainAfterFiveMinutes()
+    void restoredVersionIsComparedAgainAfterFiveMinutes()
     {
         Guarded program;
         program.reload("v2");
         program.fail("check");
-        QCOMPARE(program.fail("check"), "acquitted");
+        QCOMPARE(program.fail("check"), "restored");
         program.wait(5min);
         QCOMPARE(program.wanted(), "v1");
         QCOMPARE(program.refusedVersion(), "none");
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(program.refusedVersion(), "v2");
     }
 
-    void outageDoesNotAcquitAVersionWhoseRefusalWasConfirmed()
+    void outageDoesNotRestoreAVersionWhoseRefusalWasConfirmed()
     {
         Guarded program;
         program.reload("v2");
@@ -269,7 +269,7 @@ private Q_SLOTS:
         QCOMPARE(program.refusedVersion(), "v3");
     }
 
-    void furtherAcquittalDoesNotPostponeTheExamination()
+    void furtherFailuresDoNotPostponeTheNextComparison()
     {
         Guarded program;
         program.reload("v2");
@@ -277,7 +277,7 @@ private Q_SLOTS:
         program.fail("check");
         const auto due = program.controller.dueTime();
         QCOMPARE(program.fail("exit"), "v1");
-        QCOMPARE(program.fail("check"), "acquitted");
+        QCOMPARE(program.fail("check"), "restored");
         QVERIFY(due && program.controller.dueTime() == due);
     }
 };

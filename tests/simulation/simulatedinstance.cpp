@@ -374,7 +374,7 @@ void SimulatedInstance::stop()
     if (m_process.running.isCandidate && m_process.running.version != m_stored.version && !isHealthy())
         noteFailure("check");
     controller().checked(isHealthy(), ruleTime()); // It knows as much as a liveness probe.
-    controller().judgeStop(ruleTime());
+    controller().stoppedFromOutside(ruleTime());
     controller().stop(ruleTime());
     m_process.refusal = has(Mutant::FailureAsStop) ? std::nullopt : ledger().refusal();
     unregister(InstanceState::Stopped);

@@ -5,7 +5,7 @@
 
 #include "net/nodes.h"
 #include "net/offline.h"
-#include "rules/ledger.h"
+#include "rules/ledger/ledger.h"
 #include "run/files/deliveredfile.h"
 #include "run/run.h"
 

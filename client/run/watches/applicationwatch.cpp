@@ -254,31 +254,33 @@ void ApplicationWatch::processTransition(const Ledger::Transition &transition)
 {
     using enum VersionState;
     const auto &[from, to] = transition;
+    if (from == to.state())
+        return;
     const std::string &version = to.offer->version();
     const std::string name = m_path + (version.empty() ? " (the local copy)" : " (version " + version + ')');
     const bool isOfReload = to.failure.cause == HostCause::Reload;
-    const bool hasFailed = to.state == Suspect || (to.state == Refused && from != Suspect);
+    const bool hasFailed = to.state() == Comparing || (to.state() == Refused && from != Comparing);
     // After two quick changes, the version to which the program has returned can fail, too.
     const bool isSecond = m_ledger.memory().refusal.value_or(RefusedVersion()).version > version;
     if (hasFailed)
         log((to.offer->isCandidate() && isOfRollout(version) ? "The rollout of " : "") + name
             + (isSecond ? " fails, too: " : " is refused: ") + to.failure.detail
             + (isOfReload ? " The old files come back." : " The program gets the last good version."));
-    else if (to.state == Rejected && m_ledger.written())
+    else if (to.state() == Invalid && m_ledger.written())
         log(name + " is refused: " + to.failure.detail + " The program keeps its configuration.");
-    else if (to.state == Rejected)
+    else if (to.state() == Invalid)
         useLocalCopy("(version " + version + ") is refused: " + to.failure.detail);
-    else if (to.state == Acquitted && isOfReload)
+    else if (to.state() == Restored && isOfReload)
         log("The command also fails with the old files, so " + m_path + " is not refused.");
-    else if (to.state == Acquitted)
+    else if (to.state() == Restored)
         log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused.");
-    else if (to.state == Shelved)
+    else if (to.state() == ComparingAgain)
         log("The program is still unhealthy with " + name + ", so it tries the last good version again.");
-    else if (to.state == Accepted && (from == Suspect || from == Shelved))
+    else if (to.state() == Ready && (from == Comparing || from == ComparingAgain))
         log("The program is running now, so " + name + " is tried once more.");
-    else if (to.state == Accepted && from == Rejected)
+    else if (to.state() == Ready && from == Invalid)
         log(name + " is accepted after all.");
-    else if (to.state == Accepted && to.kind == Ledger::Kind::Candidate && !to.offer->configuration.warning.empty())
+    else if (to.state() == Ready && to.isCandidate() && !to.offer->configuration.warning.empty())
         log(m_path + ": " + to.offer->configuration.warning);
 }
 

@@ -4,7 +4,7 @@
 // When the stored version gets its turn: for its first trial, or for a second one after a fallback.
 
 #include "common/api/rollouts/rolloutstate.h"
-#include "rules/ledger.h"
+#include "rules/ledger/ledger.h"
 
 #include <algorithm>
 
@@ -26,7 +26,6 @@ void Ledger::shareTurn(bool hasJustBegun)
         beginTurn();
 }
 
-/// The program fails. Returns true if that gives a version its turn.
 bool Ledger::skipQueue(bool cannotStart)
 {
     if (!mayBeginTurn() || !m_turn.skipQueue(cannotStart))
@@ -43,23 +42,28 @@ void Ledger::losePatience(Time now)
 
 bool Ledger::mayBeginTurn() const
 {
-    return has(Waiting) && !m_isDisplaced && !candidateEntry();
+    return isWaiting() && !m_isDisplaced && !candidateEntry();
+}
+
+void Ledger::enqueue(const Entry &entry)
+{
+    apply(entry, StartsOver);
+    apply(entry, TurnEvent::IsQueued);
 }
 
 void Ledger::beginTurn()
 {
-    if (Entry &stored = *positionOf(*storedEntry()); stored.state == Refused) {
-        stored.kind = Kind::Late;
-        ++stored.retrials;
-        apply(stored, Reopened);
+    const Entry &stored = *storedEntry();
+    if (stored.state() == Refused) {
+        evidenceOf(stored).beganSecondTrial();
+        enqueue(stored);
     }
-    for (Entry &entry : m_entries) {
-        if (entry.kind == Kind::Candidate) // Its refusal would hide the result.
-            apply(entry, Dismissed);
-        if (entry.kind == Kind::Late)
-            entry.offer = storedAsCandidate();
-        apply(entry, GetsTurn);
+    for (const Entry &entry : m_entries) {
+        if (entry.isCandidate() && (entry.state() == Comparing || entry.state() == Refused))
+            apply(entry, IsSetAside); // Its refusal would hide the result.
     }
+    positionOf(stored)->offer = storedAsCandidate();
+    apply(stored, TurnEvent::Begins);
     settle();
 }
 
@@ -70,14 +74,14 @@ void Ledger::settleTurn()
     if (!stored)
         return;
     // A second trial must outlast the time after which the version has failed.
-    const Duration bake = std::min(stored->healthyFor.value_or(Duration()) * 3 / 2, m_options.probation);
+    const Duration bake = std::min(stored->evidence.healthyFor() * 3 / 2, m_options.probation);
     const bool isQueued = m_turn.reason() == TurnReason::Retrial && m_turn.state() != LateState::Trying;
-    if (stored->state == Refused && isSuspected(*stored) && !isQueued) {
+    if (stored->state() == Refused && needsSecondTrial(*stored) && !isQueued) {
         m_turn = TurnRule(TurnReason::Retrial, bake);
-    } else if (stored->kind == Kind::Late && stateAfter(stored->state, LosesTurn) != stored->state
+    } else if (stored->turn() == Turn::Running && (stored->state() == Unverified || isUsable(stored->state()))
                && candidateEntry() != stored) {
-        apply(*stored, LosesTurn);
-        m_turn = TurnRule(m_turn.reason(), stored->retrials > 0 ? bake : Duration());
+        enqueue(*stored);
+        m_turn = TurnRule(m_turn.reason(), stored->evidence.secondTrials() > 0 ? bake : Duration());
     }
 }
 
@@ -93,18 +97,18 @@ SharedOffer Ledger::storedAsCandidate() const
 }
 
 /// Returns whether one failure is not enough to blame a version.
-bool Ledger::needsEvidence(const Entry &entry) const
+bool Ledger::needsSecondFailure(const Entry &entry) const
 {
-    constexpr int maxRetrials = 2; // A version may fail only when most instances have it.
-    const bool isInRetrial = entry.kind == Kind::Late && entry.retrials > 0;
-    return m_options.hasPeers && m_options.probation > Duration() && entry.kind != Kind::Candidate && entry.healthyFor
-        && !isInRetrial && entry.retrials < maxRetrials;
+    constexpr int maxSecondTrials = 2; // A version may fail only when most instances have it.
+    const bool isInSecondTrial = entry.isLate() && entry.evidence.secondTrials() > 0;
+    return m_options.hasPeers && m_options.probation > Duration() && !entry.isCandidate() && entry.evidence.mayBeGood()
+        && !isInSecondTrial && entry.evidence.secondTrials() < maxSecondTrials;
 }
 
 /// Returns whether this is the stored version, and has failed without enough evidence.
-bool Ledger::isSuspected(const Entry &entry) const
+bool Ledger::needsSecondTrial(const Entry &entry) const
 {
-    return (entry.state == Suspect || entry.state == Refused) && needsEvidence(entry)
+    return (entry.state() == Comparing || entry.state() == Refused) && needsSecondFailure(entry)
         && (entry.failure.cause == HostCause::Exit || entry.failure.cause == HostCause::Check)
         && &entry == storedEntry() && m_stored->failure.empty();
 }
@@ -112,33 +116,34 @@ bool Ledger::isSuspected(const Entry &entry) const
 std::string Ledger::awaitedVersion() const
 {
     const Entry *stored = storedEntry();
-    const bool waits = stored && (stored->state == Waiting || (stored->state == Refused && isSuspected(*stored)));
+    const bool waits
+        = stored && (stored->turn() == Turn::Waiting || (stored->state() == Refused && needsSecondTrial(*stored)));
     return waits ? m_stored->version() : std::string();
 }
 
 std::optional<LateState> Ledger::lateState() const
 {
     const Entry *stored = storedEntry();
-    if (!stored || stored->kind != Kind::Late || isReported(*stored))
+    if (!stored || !stored->isLate() || isReported(*stored))
         return std::nullopt;
-    return stored->state == Waiting ? m_turn.state() : LateState::Trying;
+    return stored->turn() == Turn::Waiting ? m_turn.state() : LateState::Trying;
 }
 
 std::optional<TurnState> Ledger::turnState() const
 {
     const Entry *stored = storedEntry();
-    if (stored && isSuspected(*stored))
+    if (stored && needsSecondTrial(*stored))
         return TurnState::Suspected;
     if (!stored || m_turn.reason() < TurnReason::Budget)
         return std::nullopt;
     const bool isRetrial = m_turn.reason() == TurnReason::Retrial;
     if (isReported(*stored))
-        return stored->retrials > 0 ? std::optional(TurnState::Blamed) : std::nullopt;
-    if (stored->kind == Kind::Stored)
+        return stored->evidence.secondTrials() > 0 ? std::optional(TurnState::Blamed) : std::nullopt;
+    if (stored->isRegular())
         return m_turn.hasPassed() ? std::optional(isRetrial ? TurnState::Cleared : TurnState::Passed) : std::nullopt;
     if (!isRetrial && m_turn.place().isHeld)
         return TurnState::Held;
-    if (stored->state != Waiting)
+    if (stored->turn() != Turn::Waiting)
         return isRetrial ? TurnState::Retrying : TurnState::Trying;
     if (isRetrial)
         return TurnState::Suspected;

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "base/offer.h"
-#include "rules/turnrule.h"
-#include "rules/versionstate.h"
+#include "rules/ledger/entry.h"
+#include "rules/ledger/turnrule.h"
 
 #include <algorithm>
 #include <chrono>
@@ -18,7 +18,7 @@
 namespace nesoi::client
 {
 
-/// The versions of one application on one instance, each with its VersionState. It has no I/O and no clock.
+/// The versions of one application on one instance, each in a LedgerEntry. It has no I/O and no clock.
 ///
 /// The program gets the candidate of a rollout, or else the last usable version that was stored. A version is first
 /// *wanted*, then *written* to the files, and then *loaded*. Names of versions are times, and empty for a local copy.
@@ -39,22 +39,9 @@ public:
         std::size_t lot = 0; ///< See TurnRule::losePatience().
     };
 
-    /// Late is the stored version until it has passed the trial in its turn.
-    enum class Kind { Candidate, Late, Stored };
-    struct Entry {
-        SharedOffer offer; ///< A later version with the same content can replace it.
-        Kind kind = Kind::Stored;
-        VersionState state = VersionState::Unverified;
-        RefusedVersion failure{}; ///< The last one
-        int retries = 0; ///< Calls of retrySuspect()
-        int exits = 0;
-        int retrials = 0; ///< How often it was Reopened
-        std::optional<Duration> healthyFor{}; ///< The longest time after which the program was still healthy with it
-        bool hasLostComparison = false; ///< The earlier version has once worked after its failure.
-        Time restsUntil{}; ///< No failing check of the earlier version acquits it before this time.
-    };
+    using Entry = LedgerEntry;
     struct Transition {
-        VersionState from;
+        VersionState from; ///< The same as that of the entry if only its Turn has changed
         Entry to;
     };
 
@@ -89,7 +76,7 @@ public:
     /// Names the files from before the first version, to which a reload command can return.
     void setOriginal(SharedOffer original) { m_original = std::move(original); }
 
-    // The trial
+    // Verifying and writing
 
     /// toVerify() has passed, or has this failure.
     void verified(const std::optional<RefusedVersion> &failure);
@@ -97,6 +84,39 @@ public:
     void writeFailed();
     /// The first write has failed, and the files still have this. The program may start with it unless it is refused.
     void keepFiles(const SharedOffer &copy);
+
+    // What happens to the program. That concerns all its applications, so the Controller calls these.
+
+    void advanceTo(Time now);
+    /// The instance has its turn for another application.
+    void shareTurn(bool hasJustBegun);
+    /// The program fails. Returns true if that gives a version its turn.
+    bool skipQueue(bool cannotStart);
+    void losePatience(Time now);
+    void setDisplaced(bool isDisplaced);
+    void write(const SharedOffer &offer, Time now);
+    /// Lets the first version return to the files from before it.
+    void proveOriginal();
+    /// The program has got what is written. Does nothing if it had that before, unless it has just started.
+    void load(Time now);
+    /// Nothing tells the program of what is written. Call it before load().
+    void leaveUnconfirmed();
+    void confirm() { m_lastConfirmed.reset(); }
+    void check(bool isHealthy, Time now);
+    /// A check has passed. isChecked: it says more than that the program is running.
+    void noteHealth(bool isChecked, Time now);
+    void stop() { m_loadedAt.reset(); }
+    /// Call it at each failure, before likelyCause().
+    void noteFailure(const HostCause &cause, Time now);
+    /// Blames likelyCause(), so that another version is wanted. Returns false if there is none to return to.
+    bool fallBack(const RefusedVersion &failure, Time now);
+    /// No version explains the failure. Returns true if this shows that the earlier version is no better than a later
+    /// one, which is then Restored.
+    bool restore(const RefusedVersion &failure, Time now);
+    /// The service was down, and has come up with the earlier version. So a failed reload gets one more attempt.
+    void retryReload();
+    /// The common cause of the failures of both versions may have gone, so the earlier one is worth another look.
+    void compareAgain(HostCause::Kind cause);
 
     // Answers
 
@@ -112,10 +132,7 @@ public:
     /// Returns whether two versions differ for the program.
     [[nodiscard]] bool differ(const Offer &a, const Offer &b) const;
     /// Returns whether written() is a candidate or late, and has not failed.
-    [[nodiscard]] bool isTrying() const
-    {
-        return m_written && m_written->kind != Kind::Stored && isUsable(m_written->state);
-    }
+    [[nodiscard]] bool isTrying() const { return m_written && !m_written->isRegular() && isUsable(m_written->state()); }
     /// Return what the host reports.
     [[nodiscard]] std::string usedVersion() const { return m_loadedOffer ? m_loadedOffer->version() : ""; }
     [[nodiscard]] std::optional<RefusedVersion> refusal() const;
@@ -132,61 +149,65 @@ public:
     /// Returns the changes of states since the last call.
     [[nodiscard]] std::vector<Transition> takeTransitions() { return std::exchange(m_transitions, {}); }
 
+    // Answers for the Controller
+
+    [[nodiscard]] const Options &options() const { return m_options; }
+    [[nodiscard]] bool canAskPeers() const { return m_options.hasPeers && !m_isDisplaced; }
+    /// Returns the version that may have caused a failure and can be replaced, or null. It may have failed before.
+    [[nodiscard]] const Entry *likelyCause(const HostCause &cause) const;
+    /// Returns the version with which a failing health check matters, or null.
+    [[nodiscard]] SharedOffer watched() const;
+    /// Returns when the loaded version is proven, or nothing unless only time has to pass.
+    [[nodiscard]] std::optional<Time> probationEnd() const;
+    /// Returns whether the program may start with what is written, even if another version is wanted.
+    [[nodiscard]] bool canStart() const;
+    [[nodiscard]] bool isTryingCandidate() const { return isTrying() && m_written->isCandidate(); }
+    /// Returns whether the version that the program has got last has failed.
+    [[nodiscard]] bool isFallingBack() const;
+    /// Returns whether the program has an earlier version, whose health decides on a later one.
+    [[nodiscard]] bool isReturning() const;
+    /// Returns whether a stored version has failed to load, and the files have the version before it.
+    [[nodiscard]] bool hasReturnedFromReload() const;
+    /// Returns whether the program has fallen back to other secrets than those with which it has last been healthy.
+    [[nodiscard]] bool hasLeftRotation(const HostCause &cause) const;
+    /// Returns whether only the failure of the earlier version speaks for one that is probably bad.
+    [[nodiscard]] bool hasRestoredBadVersion() const;
+    /// Leaves out the wait for advice, which concerns all applications.
+    [[nodiscard]] std::optional<DoubtState> doubtState() const;
+
 private:
     using enum VersionState;
     using enum VersionEvent;
-    friend class Controller; // It has the events that concern all applications of a program.
-
-    void shareTurn(bool hasJustBegun);
-    bool skipQueue(bool cannotStart);
-    void losePatience(Time now);
-    void setDisplaced(bool isDisplaced);
-    void write(const SharedOffer &offer, Time now);
-    void proveOriginal();
-    void load(Time now);
-    void check(bool isHealthy, Time now);
-    void noteHealth(bool isChecked, Time now);
-    void stop() { m_loadedAt.reset(); }
-    void advanceTo(Time now);
-    bool blame(const RefusedVersion &failure, Kind lastKind, Time now);
-    bool acquit(const RefusedVersion &failure, Time now);
-    void retrySuspect();
-    void endAcquittals(HostCause::Kind cause);
-    [[nodiscard]] bool has(VersionState state) const;
-    [[nodiscard]] bool hasReturnedFromReload() const;
-    [[nodiscard]] bool hasLeftRotation(const HostCause &cause) const;
-    [[nodiscard]] bool hasWeakAcquittal() const;
-    [[nodiscard]] std::optional<DoubtState> doubtState() const;
-    [[nodiscard]] bool canStart() const;
-    [[nodiscard]] SharedOffer watched() const;
-    [[nodiscard]] std::optional<Time> probationEnd() const;
 
     void apply(const Entry &entry, VersionEvent event);
+    void apply(const Entry &entry, TurnEvent event);
     void fail(const Entry &entry, VersionEvent event, RefusedVersion failure);
     void recall();
     const Entry *addCopy(const SharedOffer &copy);
-    void keepVerdict(const Entry &entry);
+    void keepResult(const Entry &entry);
+    void enqueue(const Entry &entry);
     void beginTurn();
     void settleTurn();
     void concludeComparison(const Entry &entry);
-    void accept(const Entry &entry);
+    void accept(const Entry &entry, VersionEvent event);
     void supersede(const Entry &entry, const Entry &successor);
     void settle();
     void checkInvariants() const;
     [[nodiscard]] std::list<Entry>::iterator positionOf(const Entry &entry);
+    [[nodiscard]] Evidence &evidenceOf(const Entry &entry) { return positionOf(entry)->evidence; }
     [[nodiscard]] const Entry *wantedEntry() const;
     [[nodiscard]] const Entry *goodEntry() const;
     [[nodiscard]] std::vector<const Entry *> storedBefore(const Entry &entry) const;
     [[nodiscard]] const Entry *entryNamed(const std::string &version) const;
     [[nodiscard]] const Entry *storedEntry() const { return m_stored ? entryNamed(m_stored->version()) : nullptr; }
+    [[nodiscard]] bool isWaiting() const { return storedEntry() && storedEntry()->turn() == Turn::Waiting; }
     [[nodiscard]] const Entry *laterRefusalOf(const Offer &offer) const;
     [[nodiscard]] const Entry *candidateEntry() const;
     [[nodiscard]] const Entry *entryToVerify() const;
-    [[nodiscard]] const Entry *culprit(const HostCause &cause) const;
-    [[nodiscard]] bool isReturning() const;
+    [[nodiscard]] bool has(VersionState state) const;
     [[nodiscard]] bool dependsOnEarlier(const Entry &entry) const;
-    [[nodiscard]] bool needsEvidence(const Entry &entry) const;
-    [[nodiscard]] bool isSuspected(const Entry &entry) const;
+    [[nodiscard]] bool needsSecondFailure(const Entry &entry) const;
+    [[nodiscard]] bool needsSecondTrial(const Entry &entry) const;
     [[nodiscard]] bool mayBeginTurn() const;
     [[nodiscard]] bool isReported(const Entry &entry) const;
     [[nodiscard]] SharedOffer storedAsCandidate() const;

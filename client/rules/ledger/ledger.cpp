@@ -3,7 +3,7 @@
 
 // Where versions come from, and which one the program gets. ledgertrial.cpp has what happens after that.
 
-#include "rules/ledger.h"
+#include "rules/ledger/ledger.h"
 
 #include <array>
 #include <cassert>
@@ -30,7 +30,7 @@ Ledger::Ledger(Options options, Memory memory)
     , m_healthyBefore(memory.healthyVersion)
 {
     if (const std::optional<RefusedVersion> &refusal = memory.candidateRefusal)
-        m_entries.push_back({offerWithoutContent(*refusal), Kind::Candidate, Barred, *refusal});
+        m_entries.emplace_back(offerWithoutContent(*refusal), OldRefusal, VersionOrigin::Rollout, *refusal);
     if (memory.versions.empty())
         return;
     const std::size_t maxVersions = m_options.probation == Duration() ? 1 : 3;
@@ -48,13 +48,14 @@ void Ledger::recall()
     const auto &[versions, refusal, refused, candidateRefusal, healthyVersion] = *m_memory;
     const auto next = m_entries.begin();
     for (const SharedOffer &offer : versions) {
-        const VersionState unproven = offer == versions.back() ? OnTrial : Healthy;
-        m_loaded = &*m_entries.insert(next, {offer, Kind::Stored, offer == versions.front() ? Proven : unproven});
-        if (m_loaded->state == Healthy)
-            positionOf(*m_loaded)->healthyFor = Duration();
+        const VersionState unproven = offer == versions.back() ? Loaded : Healthy;
+        m_loaded = &*m_entries.emplace(next, offer, offer == versions.front() ? Proven : unproven);
+        if (m_loaded->state() == Healthy)
+            evidenceOf(*m_loaded).passedCheck();
     }
     if (refusal)
-        m_entries.insert(next, {refused ? refused : offerWithoutContent(*refusal), Kind::Stored, Refused, *refusal});
+        m_entries.emplace(next, refused ? refused : offerWithoutContent(*refusal), Refused, VersionOrigin::Store,
+                          *refusal);
     m_memory.reset();
 }
 
@@ -63,68 +64,68 @@ void Ledger::store(const SharedOffer &offer, TurnReason reason, bool hasOtherPat
     if (m_memory && m_memory->refusal && m_memory->refusal->version >= offer->version())
         recall();
     const SharedOffer wantedBefore = wanted();
-    const bool wasInTurn = wantedBefore && wantedEntry()->kind == Kind::Late;
+    const bool wasInTurn = wantedBefore && wantedEntry()->isLate();
     const Entry *own = entryNamed(offer->version());
-    if (own && own->kind == Kind::Late)
+    if (own && own->isLate())
         return;
-    if (own && own->state == Rejected && !own->offer->failure.empty() && offer->failure.empty()) {
-        apply(*own, Superseded); // Its secret has arrived.
+    if (own && own->state() == Invalid && !own->offer->failure.empty() && offer->failure.empty()) {
+        apply(*own, IsReplaced); // Its secret has arrived.
         own = entryNamed(offer->version());
     }
     // A version that changes only the patches of other instances ends neither a refusal nor the wait for a turn.
     const Entry *known = !own && hasOtherPatches && m_stored && !differ(*m_stored, *offer) ? storedEntry() : own;
     m_stored = offer;
     m_restoredVersion.reset();
-    const bool wasLate = known && known->kind == Kind::Late;
-    const bool hasVerdict = known && hasFailedTrial(known->state);
-    for (Entry &entry : m_entries) {
-        if (entry.kind == Kind::Candidate || (hasVerdict && &entry == known))
+    const bool wasLate = known && known->isLate();
+    const bool hasResult = known && hasFailed(known->state());
+    for (const Entry &entry : m_entries) {
+        if (entry.isCandidate() || (hasResult && &entry == known))
             continue;
-        if (entry.state == Waiting || entry.state == Unverified)
-            apply(entry, Superseded);
-        if (entry.kind == Kind::Late) // Now it is a candidate that no rollout offers.
-            entry.kind = Kind::Candidate;
+        if (entry.state() == Unverified)
+            apply(entry, IsReplaced);
+        if (entry.isLate())
+            apply(entry, TurnEvent::IsOvertaken);
     }
     if (reason == TurnReason::Budget && m_isDisplaced) // It has no clients, and would never get a turn.
         reason = TurnReason::None;
-    if (!own && !hasVerdict)
+    if (!own && !hasResult)
         m_turn = TurnRule(wasLate && reason == TurnReason::None ? m_turn.reason() : reason);
     // A write that is only repeated must not end the trial of its content.
     const bool isUntried = m_written && (differ(*offer, *wantedBefore) || (wasInTurn && reason == TurnReason::Budget));
 
-    if (hasVerdict) {
-        keepVerdict(*known);
+    if (hasResult) {
+        keepResult(*known);
     } else if (!offer->failure.empty()) {
-        fail(m_entries.emplace_back(Entry{offer}), FailsVerification, {offer->failureCause, offer->failure});
+        fail(m_entries.emplace_back(offer), FailsVerification, {offer->failureCause, offer->failure});
     } else if (const Entry *later = own ? nullptr : laterRefusalOf(*offer)) {
-        fail(m_entries.emplace_back(Entry{offer}), FailsFinally, later->failure);
+        fail(m_entries.emplace_back(offer), FailsFinally, later->failure);
     } else if (m_turn.reason() != TurnReason::None && !own && isUntried) {
-        m_entries.push_back({offer, Kind::Late, Waiting});
+        enqueue(m_entries.emplace_back(offer));
     } else {
-        m_entries.push_back({offer});
+        m_entries.emplace_back(offer);
     }
     settle();
 }
 
-/// Finds the verdict on a version from a node that is behind.
+/// Finds the result of a version from a node that is behind.
 const Ledger::Entry *Ledger::laterRefusalOf(const Offer &offer) const
 {
     return findLast([&](const Entry &entry) {
-        return entry.kind == Kind::Stored && entry.state == Refused && entry.offer->version() > offer.version()
+        return entry.isRegular() && entry.state() == Refused && entry.offer->version() > offer.version()
             && !differ(*entry.offer, offer);
     });
 }
 
 /// Lets an entry stand for the stored version, which is the same for this instance.
-void Ledger::keepVerdict(const Entry &entry)
+void Ledger::keepResult(const Entry &entry)
 {
     m_entries.splice(m_entries.end(), m_entries, positionOf(entry));
     if (m_stored->failure.empty())
-        m_entries.back().offer = entry.kind == Kind::Late ? storedAsCandidate() : m_stored;
+        m_entries.back().offer = entry.isLate() ? storedAsCandidate() : m_stored;
     m_entries.back().failure.version = entry.offer->version();
     for (const Entry &other : m_entries) {
-        if (other.offer->version().empty() && other.state != Proven && has(Proven))
-            apply(other, Superseded); // A local copy has only served until a node responded.
+        if (other.offer->version().empty() && other.state() != Proven && has(Proven))
+            apply(other, IsReplaced); // A local copy has only served until a node responded.
     }
 }
 
@@ -132,11 +133,11 @@ void Ledger::setRollout(std::string base, SharedOffer candidate)
 {
     m_base = std::move(base);
     m_offered = findLast([&candidate](const Entry &entry) {
-        return candidate && entry.kind == Kind::Candidate && entry.offer->version() == candidate->version()
-            && (entry.offer == candidate || hasFailedTrial(entry.state));
+        return candidate && entry.isCandidate() && entry.offer->version() == candidate->version()
+            && (entry.offer == candidate || hasFailed(entry.state()));
     });
     if (candidate && !m_offered) {
-        m_offered = &m_entries.emplace_back(Entry{std::move(candidate), Kind::Candidate});
+        m_offered = &m_entries.emplace_back(std::move(candidate), Unverified, VersionOrigin::Rollout);
         if (const Offer &offer = *m_offered->offer; !offer.failure.empty())
             fail(*m_offered, FailsFinally, {offer.failureCause, offer.failure});
     }
@@ -170,14 +171,14 @@ const Ledger::Entry *Ledger::addCopy(const SharedOffer &copy)
 {
     recall();
     const Entry *known = findLast([&](const Entry &entry) {
-        return copy && entry.kind == Kind::Stored && (isEstablished(entry.state) || entry.state == Refused)
+        return copy && entry.isRegular() && (isEstablished(entry.state()) || entry.state() == Refused)
             && !differ(*entry.offer, *copy);
     });
     if (known || !copy)
         return known;
-    const Entry *last = findLast([](const Entry &entry) { return isEstablished(entry.state); });
-    const VersionState state = last && last == storedEntry() ? Withdrawn : Accepted;
-    return &*m_entries.insert(last ? std::next(positionOf(*last)) : m_entries.begin(), {copy, Kind::Stored, state});
+    const Entry *last = findLast([](const Entry &entry) { return isEstablished(entry.state()); });
+    const VersionState state = last && last == storedEntry() ? Replaced : Ready;
+    return &*m_entries.emplace(last ? std::next(positionOf(*last)) : m_entries.begin(), copy, state);
 }
 
 void Ledger::keepAfterRecovery(const SharedOffer &kept, std::string restoredVersion)
@@ -196,23 +197,24 @@ void Ledger::verified(const std::optional<RefusedVersion> &failure)
     const Entry *entry = entryToVerify();
     assert(entry);
     if (failure)
-        fail(*entry, entry->kind == Kind::Stored ? FailsVerification : FailsFinally, *failure);
+        fail(*entry, entry->isRegular() ? FailsVerification : FailsFinally, *failure);
     else
-        accept(*entry);
+        accept(*entry, PassesVerification);
     settle();
 }
 
-void Ledger::accept(const Entry &entry)
+/// Makes a version Ready with this event, and lets it replace others.
+void Ledger::accept(const Entry &entry, VersionEvent event)
 {
     recall();
-    apply(entry, Verified);
+    apply(entry, event);
     Entry *twin = nullptr;
     for (Entry &other : m_entries) {
-        if (other.kind == Kind::Candidate && hasFailedTrial(other.state))
+        if (other.isCandidate() && hasFailed(other.state()))
             supersede(other, entry);
-        if (other.kind != Kind::Stored || entry.kind != Kind::Stored || &other == &entry)
+        if (!other.isRegular() || !entry.isRegular() || &other == &entry)
             continue;
-        const bool isInUse = isEstablished(other.state) || (&other == m_written && isUsable(other.state));
+        const bool isInUse = isEstablished(other.state()) || (&other == m_written && isUsable(other.state()));
         if (twin || !isInUse)
             supersede(other, entry);
         else if (!differ(*other.offer, *entry.offer))
@@ -229,17 +231,23 @@ void Ledger::accept(const Entry &entry)
 /// A node that is behind sends an older version. That ends no refusal of a newer one.
 void Ledger::supersede(const Entry &entry, const Entry &successor)
 {
-    const bool isRefusal = entry.kind == Kind::Candidate || entry.state == Refused;
+    const bool isRefusal = entry.isCandidate() || entry.state() == Refused;
     if (!isRefusal || entry.offer->version() <= successor.offer->version())
-        apply(entry, Superseded);
+        apply(entry, IsReplaced);
 }
 
 void Ledger::apply(const Entry &entry, VersionEvent event)
 {
-    const VersionState from = entry.state;
-    positionOf(entry)->state = stateAfter(from, event);
-    if (entry.state != from)
+    const VersionState from = entry.state();
+    positionOf(entry)->apply(event);
+    if (entry.state() != from)
         m_transitions.push_back({from, entry});
+}
+
+void Ledger::apply(const Entry &entry, TurnEvent event)
+{
+    positionOf(entry)->apply(event);
+    m_transitions.push_back({entry.state(), entry});
 }
 
 /// Takes the steps that need no event, and drops the entries that no longer matter.
@@ -249,18 +257,18 @@ void Ledger::settle()
     if (m_isDisplaced && m_offered)
         m_foreignCandidate = m_offered->offer->version();
     for (Entry &entry : m_entries) {
-        if (!entry.healthyFor && !m_healthyBefore.empty() && entry.offer->version() == m_healthyBefore)
-            entry.healthyFor = Duration();
+        if (!m_healthyBefore.empty() && entry.offer->version() == m_healthyBefore)
+            entry.evidence.passedCheck();
     }
     settleTurn();
-    for (const Entry *entry = entryToVerify(); entry && entry->state == Unverified; entry = entryToVerify()) {
+    for (const Entry *entry = entryToVerify(); entry && entry->state() == Unverified; entry = entryToVerify()) {
         if (m_options.verifies && (!good() || (differ(*entry->offer, *good()) && differ(*entry->offer, *wanted()))))
             break;
-        accept(*entry);
+        accept(*entry, PassesVerification);
     }
     const std::array inUse{m_written, m_loaded, m_replacedCandidate, m_offered};
     m_entries.remove_if([&inUse](const Entry &entry) {
-        const bool isOver = entry.state == Withdrawn || (entry.kind == Kind::Candidate && !hasFailedTrial(entry.state));
+        const bool isOver = entry.state() == Replaced || (entry.isCandidate() && !hasFailed(entry.state()));
         return isOver && std::ranges::count(inUse, &entry) == 0;
     });
     checkInvariants();
@@ -271,18 +279,18 @@ void Ledger::checkInvariants() const
     assert(std::ranges::count(m_entries, Proven, &Entry::state) <= 1);
     assert(!m_written || good()); // The program always has a version to return to.
     for ([[maybe_unused]] const Entry &entry : m_entries) {
-        assert(!isUsable(entry.state) || entry.offer->failure.empty());
-        assert(!isUsable(entry.state) || entry.offer->isCandidate() == (entry.kind != Kind::Stored));
-        assert(entry.kind != Kind::Late || &entry == storedEntry());
-        assert(entry.kind == Kind::Late || entry.state != Waiting);
-        assert(entry.kind == Kind::Stored || (entry.state != Proven && entry.state != Rejected));
-        assert(entry.kind != Kind::Stored || !isEstablished(entry.state) || has(Proven));
+        assert(!isUsable(entry.state()) || entry.offer->failure.empty());
+        assert(!isUsable(entry.state()) || entry.offer->isCandidate() != entry.isRegular());
+        assert(!entry.isLate() || &entry == storedEntry());
+        assert(entry.turn() != Turn::Waiting || entry.state() == Unverified);
+        assert(entry.isRegular() || (entry.state() != Proven && entry.state() != Invalid));
+        assert(!entry.isRegular() || !isEstablished(entry.state()) || has(Proven));
     }
 }
 
 const Ledger::Entry *Ledger::wantedEntry() const
 {
-    if (const Entry *candidate = candidateEntry(); candidate && isUsable(candidate->state))
+    if (const Entry *candidate = candidateEntry(); candidate && isUsable(candidate->state()))
         return candidate;
     if (!isTrying())
         return goodEntry();
@@ -290,22 +298,22 @@ const Ledger::Entry *Ledger::wantedEntry() const
     const Entry *stored = storedEntry();
     // A revert is older than the candidates of the version that it replaces.
     const bool replacesBase = m_turn.reason() == TurnReason::Budget && !m_base.empty() && m_base < m_stored->version();
-    const bool isPending = stored && (stored->state == Waiting || stored->state == Unverified)
-        && (stored->kind == Kind::Stored || replacesBase || m_writtenOffer->version() < m_stored->version());
+    const bool isPending = stored && stored->state() == Unverified
+        && (stored->isRegular() || replacesBase || m_writtenOffer->version() < m_stored->version());
     return isPending || m_base > m_stored->version() ? m_written : goodEntry();
 }
 
 const Ledger::Entry *Ledger::goodEntry() const
 {
-    return findLast([](const Entry &entry) { return entry.kind == Kind::Stored && isUsable(entry.state); });
+    return findLast([](const Entry &entry) { return entry.isRegular() && isUsable(entry.state()); });
 }
 
 /// Returns what the instance is to try: the candidate of the rollout, or else the late version in its turn.
 const Ledger::Entry *Ledger::candidateEntry() const
 {
-    const auto isOpen = [](const Entry *one) { return one && (one->state == Unverified || isUsable(one->state)); };
+    const auto isOpen = [](const Entry *one) { return one && (one->state() == Unverified || isUsable(one->state())); };
     const Entry *stored = storedEntry();
-    if (!m_stored || !good() || (stored && stored->kind == Kind::Stored && stored->state == Unverified))
+    if (!m_stored || !good() || (stored && stored->isRegular() && stored->state() == Unverified))
         return nullptr;
     if (isOpen(m_offered) && m_offered->offer->version() != m_foreignCandidate) {
         // A rollout from before a recovery may have had the restored version as its base, too.
@@ -313,15 +321,15 @@ const Ledger::Entry *Ledger::candidateEntry() const
         if (followsRecovery || m_base == m_stored->version())
             return m_offered;
     }
-    return isOpen(stored) && stored->kind == Kind::Late && !m_isDisplaced ? stored : nullptr;
+    return isOpen(stored) && stored->turn() == Turn::Running && !m_isDisplaced ? stored : nullptr;
 }
 
 const Ledger::Entry *Ledger::entryToVerify() const
 {
     const Entry *candidate = candidateEntry();
     const Entry *entry = candidate ? candidate : storedEntry();
-    const bool isOpen = entry && (entry->state == Unverified || entry->state == Rejected);
-    return isOpen && entry->offer->failure.empty() ? entry : nullptr;
+    const bool isOpen = entry && (entry->state() == Unverified || entry->state() == Invalid);
+    return isOpen && entry->turn() != Turn::Waiting && entry->offer->failure.empty() ? entry : nullptr;
 }
 
 bool Ledger::differ(const Offer &a, const Offer &b) const
@@ -341,7 +349,7 @@ bool Ledger::differ(const Offer &a, const Offer &b) const
 const Ledger::Entry *Ledger::entryNamed(const std::string &version) const
 {
     return findLast([&version](const Entry &entry) {
-        return entry.kind != Kind::Candidate && entry.state != Withdrawn && entry.offer->version() == version;
+        return !entry.isCandidate() && entry.state() != Replaced && entry.offer->version() == version;
     });
 }
 
@@ -350,7 +358,7 @@ std::vector<const Ledger::Entry *> Ledger::storedBefore(const Entry &entry) cons
 {
     std::vector<const Entry *> entries;
     for (auto earlier = m_entries.begin(); &*earlier != &entry; ++earlier) {
-        if (earlier->kind == Kind::Stored && entry.kind == Kind::Stored && isUsable(entry.state))
+        if (earlier->isRegular() && entry.isRegular() && isUsable(entry.state()))
             entries.insert(entries.begin(), &*earlier);
     }
     return entries;

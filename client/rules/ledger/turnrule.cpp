@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rules/turnrule.h"
+#include "rules/ledger/turnrule.h"
 
 #include "common/api/rollouts/rolloutstate.h"
 
