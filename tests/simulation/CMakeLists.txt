@@ -57,7 +57,7 @@ nesoi_optimize(nesoi-simulation)
 target_include_directories(nesoi-simulation PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-simulation PUBLIC nesoi-core nesoi-daemon nesoi-rules)
 
-file(GLOB system_sources CONFIGURE_DEPENDS system/*.cpp)
+file(GLOB_RECURSE system_sources CONFIGURE_DEPENDS system/*.cpp)
 add_library(nesoi-system-simulation STATIC ${system_sources})
 nesoi_target(nesoi-system-simulation)
 nesoi_optimize(nesoi-system-simulation)

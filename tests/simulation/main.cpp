@@ -6,7 +6,7 @@
 #include "measurements.h"
 #include "schedulefile.h"
 #include "simulation.h"
-#include "system/comparison.h"
+#include "system/systemcommand.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -14,7 +14,6 @@
 #include <QFile>
 
 #include <algorithm>
-#include <cstdio>
 
 #include <unistd.h>
 
@@ -23,14 +22,6 @@ using namespace nesoi::simulation;
 
 namespace
 {
-
-enum ExitCode { Fine = 0, Violated = 1, BadUsage = 2 };
-
-void print(const QByteArray &text)
-{
-    std::fwrite(text.constData(), 1, static_cast<size_t>(text.size()), stdout);
-    std::fflush(stdout);
-}
 
 QByteArray seconds(VirtualTime time)
 {
@@ -111,54 +102,6 @@ int runMany(Scenario scenario, quint64 last, qint64 realMinutes, bool keepsGoing
     return failed == 0 ? Fine : Violated;
 }
 
-/// Returns the protections that --without names for a seed.
-std::vector<Protection> protectionsNamed(const QByteArray &name, quint64 seed)
-{
-    std::vector<Protection> named;
-    for (size_t number = 0; number < protectionNames.size(); ++number) {
-        if (name == protectionNames.at(number) || name == "each"
-            || (name == "one" && number == seed % protectionNames.size()))
-            named.push_back(Protection(number));
-    }
-    return named;
-}
-
-int compareProtections(SystemScenario scenario, quint64 last, const QByteArray &without, bool keepsGoing)
-{
-    ProtectionComparison comparison;
-    const quint64 first = scenario.seed;
-    quint64 failed = 0;
-    for (; scenario.seed <= last && (failed == 0 || keepsGoing); ++scenario.seed) {
-        if (const auto violation = comparison.add(scenario, protectionsNamed(without, scenario.seed))) {
-            print("seed " + QByteArray::number(scenario.seed) + ": " + *violation + '\n');
-            ++failed;
-        }
-    }
-    print(comparison.toMarkdown() + '\n' + QByteArray::number(scenario.seed - first) + " seeds, "
-          + (failed == 0 ? QByteArray("no violation") : QByteArray::number(failed) + " failed") + '\n');
-    return failed == 0 ? Fine : Violated;
-}
-
-int simulateSystem(const QCommandLineParser &parser, Mutant mutant)
-{
-    const QStringList range = parser.value(parser.isSet(u"seeds"_s) ? u"seeds"_s : u"seed"_s).split(u".."_s);
-    SystemScenario scenario{.seed = range.first().toULongLong(), .mutant = mutant};
-    const QByteArray without = parser.value(u"without"_s).toLatin1();
-    const std::vector<Protection> named = protectionsNamed(without, scenario.seed);
-    if (named.empty() && without != "none") {
-        print("Unknown protection. See --help.\n");
-        return BadUsage;
-    }
-    if (!parser.isSet(u"trace"_s))
-        return compareProtections(scenario, range.last().toULongLong(), without, parser.isSet(u"keep-going"_s));
-    if (parser.isSet(u"without"_s) && named.size() == 1)
-        scenario.without = named.front();
-    const SystemVerdict verdict = runSystem(scenario, [](const QByteArray &line) { print(line + '\n'); });
-    print(QByteArray::number(verdict.failedRequests) + " of " + QByteArray::number(verdict.requests)
-          + " requests have failed\n");
-    return verdict.violation ? Violated : Fine;
-}
-
 int drawCurve(const QString &sizes, quint64 seed, const QString &svgFile)
 {
     std::vector<int> nodes;
@@ -235,10 +178,6 @@ int main(int argc, char *argv[])
         {u"save"_s, u"Saves the faults of --seed. If it fails, leaves out those that the failure does not need."_s,
          u"FILE"_s},
         {u"replay"_s, u"Runs a saved schedule of faults."_s, u"FILE"_s},
-        {u"system"_s, u"Runs a service with all protections, and counts its failed requests."_s},
-        {u"without"_s,
-         u"With --system: also runs each seed without budget, floor, fallback, evidence or reverts; or without each, one or none of them."_s,
-         u"NAME"_s, u"one"_s},
         {u"trace"_s, u"Prints what happens."_s},
         {u"curve"_s, u"Measures convergence and traffic for clusters of these sizes."_s, u"SIZES"_s},
         {u"svg"_s, u"Where to draw the curve."_s, u"FILE"_s},
@@ -248,6 +187,7 @@ int main(int argc, char *argv[])
         {u"soak"_s, u"Counts false deaths in this many virtual hours."_s, u"HOURS"_s},
         {u"loss"_s, u"Of datagrams, in a soak."_s, u"PART"_s, u"0.05"_s},
     });
+    parser.addOptions(systemOptions());
     parser.process(application);
     if (parser.isSet(u"replay"_s))
         return replaySchedule(parser.value(u"replay"_s), parser.isSet(u"trace"_s));

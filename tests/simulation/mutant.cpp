@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 79> mutantNames{{
+const std::array<MutantName, 82> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -88,6 +88,9 @@ const std::array<MutantName, 79> mutantNames{{
     {"short-probation", Mutant::ShortProbation},
     {"double-budget", Mutant::DoubleBudget},
     {"empty-below-floor", Mutant::EmptyBelowFloor},
+    {"long-drain", Mutant::LongDrain},
+    {"success-as-crash", Mutant::SuccessAsCrash},
+    {"miss-writes", Mutant::MissWrites},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

@@ -93,13 +93,16 @@ enum class Mutant : quint8 {
     ShortProbation, ///< A probation ends after a tenth of its time.
     DoubleBudget, ///< The restart budget is twice as large as the operator has asked for.
     EmptyBelowFloor, ///< Discovery lists no host of a service whose floor is broken.
+    LongDrain, ///< A restart drains for three minutes.
+    SuccessAsCrash, ///< The rules are told that each exit code is 1.
+    MissWrites, ///< A running instance overlooks new versions.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 79> mutantNames;
+extern const std::array<MutantName, 82> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

@@ -4,6 +4,8 @@
 // Needs: long cores=0.5
 
 #include "system/comparison.h"
+#include "system/plaincomparison.h"
+#include "system/scripts/namedscripts.h"
 
 #include <QTest>
 
@@ -11,6 +13,13 @@ namespace tst_simulatedsystem
 {
 
 using namespace nesoi::simulation;
+
+/// Returns the violation of one check, or an empty text.
+QByteArray violationOf(const SystemScenario &scenario, Check check)
+{
+    const std::vector<QByteArray> violations = PlainComparison({check}).add(scenario);
+    return violations.empty() ? QByteArray() : violations.front();
+}
 
 class TestSimulatedSystem : public QObject
 {
@@ -86,6 +95,72 @@ private Q_SLOTS:
         while (!runSystem({.seed = seed, .mutant = mutant}).violation.value_or(QByteArray()).contains(violation))
             QVERIFY(++seed < firstSeed + 500);
         QVERIFY(!runSystem({.seed = seed}).violation);
+    }
+
+    void knownEventsDoNoHarm_data()
+    {
+        QTest::addColumn<QByteArray>("name");
+        for (const NamedScript &script : namedScripts())
+            QTest::newRow(script.name) << QByteArray(script.name);
+    }
+
+    void knownEventsDoNoHarm()
+    {
+        QFETCH(const QByteArray, name);
+        const NamedScript *script = findNamedScript(name);
+        const QByteArray violation = violationOf({.setup = script->setup, .named = script}, script->check);
+
+        QEXPECT_FAIL("slow-start", "A slow start counts as a failure.", Abort);
+        QEXPECT_FAIL("grown-start", "A slow start counts as a failure.", Abort);
+        QEXPECT_FAIL("slow-rollout", "A slow start counts as a failure.", Abort);
+        QEXPECT_FAIL("job-after-change", "Exit code 0 counts as a failure.", Abort);
+        QEXPECT_FAIL("recycling-worker", "Exit code 0 counts as a failure.", Abort);
+        QEXPECT_FAIL("full-disk", "A file that cannot be written counts as a failure.", Abort);
+
+        QEXPECT_FAIL("held-move", "Only an exit ends a hold.", Abort);
+        QEXPECT_FAIL("write-during-deploy", "The budget counts only the restarts of Nesoi.", Abort);
+        QEXPECT_FAIL("new-hosts", "Restarts for a template take no turns.", Abort);
+        QEXPECT_FAIL("frequent-writes", "Each write begins with the same canary.", Abort);
+        QEXPECT_FAIL("urgent-undo", "An undo waits for a canary.", Abort);
+        QEXPECT_FAIL("master-as-canary", "Turns go by name.", Abort);
+        QVERIFY2(violation.isEmpty(), violation);
+    }
+
+    void plainFilesPassAllChecks()
+    {
+        PlainComparison comparison(PlainComparison::checksOf(Setup::Plain));
+        for (quint64 seed = 1; seed <= 20; ++seed)
+            QCOMPARE(comparison.add({.seed = seed, .setup = Setup::Plain}), std::vector<QByteArray>());
+        for (const PlainComparison::Episode &episode : comparison.episodes())
+            QCOMPARE(episode.failed, episode.failedWithPlainFiles);
+    }
+
+    void anEventWithoutTrialsCostsTheSameAsWithPlainFiles()
+    {
+        PlainComparison comparison({});
+        comparison.add({.setup = Setup::Fallback, .named = findNamedScript("new-hosts")});
+        const PlainComparison::Episode &episode = comparison.episodes().front();
+        QVERIFY(episode.failed > 0);
+        QCOMPARE(episode.failed, episode.failedWithPlainFiles);
+    }
+
+    void aBrokenRuleIsCaughtInEpisodes_data()
+    {
+        QTest::addColumn<Mutant>("mutant");
+        QTest::addColumn<Check>("check");
+        QTest::addColumn<QByteArray>("script");
+        QTest::newRow("long-drain") << Mutant::LongDrain << Check::Cost << QByteArray("new-hosts");
+        QTest::newRow("success-as-crash") << Mutant::SuccessAsCrash << Check::Jobs << QByteArray("job-after-change");
+        QTest::newRow("miss-writes") << Mutant::MissWrites << Check::Arrival << QByteArray("frequent-writes");
+    }
+
+    void aBrokenRuleIsCaughtInEpisodes()
+    {
+        QFETCH(const Mutant, mutant);
+        QFETCH(const Check, check);
+        QFETCH(const QByteArray, script);
+        const SystemScenario scenario{.setup = Setup::Fallback, .named = findNamedScript(script), .mutant = mutant};
+        QVERIFY(!violationOf(scenario, check).isEmpty());
     }
 };
 

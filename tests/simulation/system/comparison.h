@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "systemrun.h"
+#include "system/systemrun.h"
 
 #include <array>
 #include <map>

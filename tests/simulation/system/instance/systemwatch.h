@@ -4,8 +4,8 @@
 #pragma once
 
 #include "common/api/rollouts/candidaterule.h"
-#include "registry.h"
 #include "rules/controller.h"
+#include "system/model/registry.h"
 
 #include <string>
 
@@ -19,7 +19,7 @@ public:
     /// What outlasts a process.
     struct Disk {
         client::Ledger::Memory memory{};
-        client::SharedOffer file{};
+        client::SharedOffer file{}; ///< Never a candidate, because the good file is kept beside that.
         std::string lastFailure{};
         RecordVersion position{};
     };
@@ -31,9 +31,11 @@ public:
     [[nodiscard]] bool poll(RegistryNode *node);
     /// Call it before each plan.
     void follow();
-    /// Call it when the process exits.
-    void save() const;
+    /// Returns false if the disk is too full.
+    [[nodiscard]] bool write(const client::SharedOffer &offer);
 
+    /// Returns whether no timer is due until this time.
+    [[nodiscard]] bool isIdleUntil(VirtualTime time) const;
     [[nodiscard]] client::Ledger &ledger() const { return m_ledger; }
     [[nodiscard]] const CandidateRule &rule() const { return m_rule; }
 
@@ -42,6 +44,10 @@ private:
     void readPart(const Store &store);
     void offerCandidate();
     void askForPlace(RegistryNode *node);
+    void keepMemory();
+    [[nodiscard]] bool canWrite(const client::SharedOffer &offer) const;
+    [[nodiscard]] bool isDiskFull() const { return m_world.now() < m_machine.diskFullUntil; }
+    [[nodiscard]] bool hasHost() const { return !m_world.script.isJob(); }
 
     const SystemWorld &m_world;
     Registry &m_registry;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "systemworld.h"
+#include "system/model/systemworld.h"
 
 #include "resource/canonicaljson.h"
 
@@ -12,7 +12,7 @@ namespace nesoi::simulation
 
 SystemWorld::SystemWorld(const SystemScenario &wanted, const TraceLog::Listener &listener)
     : scenario(wanted)
-    , script(Script::generate(wanted.seed))
+    , script(wanted.script())
     , trace(timeline, listener)
     , passwords(script.configs.size())
 {
@@ -37,9 +37,23 @@ size_t SystemWorld::configIn(QByteArrayView document)
     return topLevelMember(document, "config").toByteArray().toUInt();
 }
 
-std::chrono::steady_clock::time_point SystemWorld::steadyNow() const
+std::chrono::steady_clock::time_point SystemWorld::steadyTime(VirtualTime time)
 {
-    return std::chrono::steady_clock::time_point(std::chrono::microseconds(now() - longAgo));
+    return std::chrono::steady_clock::time_point(std::chrono::microseconds(time - longAgo));
+}
+
+bool SystemWorld::isQuietUntil(VirtualTime time) const
+{
+    // Hosts expire after their ttl. Under a policy, the nodes also wait for canaries and for refusals.
+    const VirtualTime afterEffects = setup() >= Setup::Budget ? 2 * minute : script.ttl + 3 * second;
+    const auto next = m_changeTimes.lower_bound(now() - afterEffects);
+    return next == m_changeTimes.end() || *next > time;
+}
+
+bool SystemWorld::has(Protection protection) const
+{
+    constexpr std::array firstSetups{Setup::Budget, Setup::All, Setup::Fallback, Setup::Plain, Setup::All};
+    return setup() >= firstSetups.at(size_t(protection)) && scenario.without != protection;
 }
 
 bool SystemWorld::areConnected(size_t a, size_t b, VirtualTime time) const
@@ -47,9 +61,27 @@ bool SystemWorld::areConnected(size_t a, size_t b, VirtualTime time) const
     return a == b || now() - time >= std::max(sites[a].cutUntil, sites[b].cutUntil);
 }
 
+bool SystemWorld::isDatabaseUp(const Machine &machine) const
+{
+    return now() >= sites[machine.site].databaseDownUntil;
+}
+
+bool SystemWorld::fits(size_t config, size_t release) const
+{
+    const Script::Config &values = script.configs[config];
+    return hasPassword(config) && values.address >= oldestAddress && values.address <= newestAddress
+        && release >= values.oldestCode && release <= values.newestCode;
+}
+
 bool SystemWorld::hasDatabase(const Machine &machine) const
 {
-    return now() >= sites[machine.site].databaseDownUntil && hasPassword(machine.configs[Script::Shop]);
+    return isDatabaseUp(machine) && fits(machine.configs[Script::Shop], machine.code);
+}
+
+bool SystemWorld::wouldWork(const Machine &machine, const Machine::Configs &configs) const
+{
+    return isDatabaseUp(machine) && fits(configs[Script::Shop], machine.installedCode)
+        && std::ranges::none_of(configs, [this](size_t config) { return isFlawed(config); });
 }
 
 bool SystemWorld::showsFlaw(const Machine &machine, Script::Flaw early, Script::Flaw late) const
@@ -62,8 +94,17 @@ bool SystemWorld::showsFlaw(const Machine &machine, Script::Flaw early, Script::
 
 bool SystemWorld::responds(const Machine &machine) const
 {
-    return now() >= machine.readyAt.value_or(farAhead) && !crashes(machine)
+    return now() >= machine.readyAt.value_or(farAhead) && !machine.isStopping && !crashes(machine)
         && !showsFlaw(machine, Script::Flaw::Stalls, Script::Flaw::Fails);
+}
+
+double SystemWorld::successRate(const Machine &machine) const
+{
+    if (!responds(machine))
+        return 0;
+    const bool errs = std::ranges::any_of(
+        machine.configs, [this](size_t config) { return script.configs[config].flaw == Script::Flaw::Errs; });
+    return (hasDatabase(machine) ? 1 : 1 - script.databaseShare) * (errs ? 0.5 : 1);
 }
 
 bool SystemWorld::crashes(const Machine &machine) const

@@ -3,31 +3,29 @@
 
 #pragma once
 
-#include "registry.h"
-#include "systemchecker.h"
-#include "systeminstance.h"
+#include "system/model/platform.h"
 
-#include <deque>
-#include <vector>
+#include <array>
 
 namespace nesoi::simulation
 {
 
-/// Sets the service up, and carries out the events of the script. It never fixes a flawed version.
+/// Sets the service up, and carries out the events of the script.
 class Operator
 {
 public:
-    Operator(SystemWorld &world, Registry &registry, SystemChecker &checker);
+    Operator(SystemWorld &world, Registry &registry, Platform &platform);
     Q_DISABLE_COPY_MOVE(Operator)
-
-    [[nodiscard]] std::deque<SystemInstance> &instances() { return m_instances; }
 
 private:
     void storePolicies(RegistryNode &node) const;
-    [[nodiscard]] size_t addInstance(size_t site, VirtualTime delay);
     void carryOut(const Script::Event &event);
     [[nodiscard]] bool change(RegistryNode &node, Script::Action action, size_t config);
+    [[nodiscard]] Script::Action actionFor(const Script::Event &change) const;
+    void alterWorld(const Script::Event &event);
     void disturb(const Script::Event &event, size_t target);
+    void disturbInstance(const Script::Event &event, size_t slot);
+    void extend(VirtualTime &until, VirtualTime length) const;
     void disable(Machine &machine, VirtualTime length);
     void enable(Machine &machine);
     void revokeOnceUnused(size_t password);
@@ -36,10 +34,8 @@ private:
 
     SystemWorld &m_world;
     Registry &m_registry;
-    SystemChecker &m_checker;
-    std::deque<SystemInstance> m_instances; ///< By the numbers of their machines
-    std::vector<size_t> m_machines; ///< The present machine for each instance of the script
-    std::array<size_t, Script::applications.size()> m_lastChanges{}; ///< The configurations that were sent last
+    Platform &m_platform;
+    std::array<const Script::Event *, Script::applications.size()> m_lastChanges{};
 };
 
 } // namespace nesoi::simulation

@@ -1,38 +1,42 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "operator.h"
+#include "system/model/operator.h"
 
 #include "resource/canonicaljson.h"
 #include "rollout/requests/startrequest.h"
 #include "store/recordfields.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace nesoi::simulation
 {
 
-Operator::Operator(SystemWorld &world, Registry &registry, SystemChecker &checker)
+Operator::Operator(SystemWorld &world, Registry &registry, Platform &platform)
     : m_world(world)
     , m_registry(registry)
-    , m_checker(checker)
+    , m_platform(platform)
 {
     storePolicies(*registry.leader());
     for (const size_t config : Script::applications)
         registry.leader()->write({.document = documentOf(config)});
-    Random random(world.scenario.seed);
-    for (size_t number = 0; number < world.script.instances; ++number)
-        m_machines.push_back(addInstance(number % world.script.sites, random.between(second, 6 * second)));
-    for (const Script::Event &event : world.script.events)
+    for (const Script::Event &event : world.script.events) {
         world.timeline.after(event.time, [this, &event] { carryOut(event); });
+        world.expectChange(event.time);
+        world.expectChange(event.time + event.length);
+    }
 }
 
 void Operator::storePolicies(RegistryNode &node) const
 {
-    node.put(*ResourcePath::policies().member("shop"),
-             QByteArray(R"({"name": "shop", "covers": "/app/shop", "waves": "site-*", "auto_revert": )")
-                 + (m_world.has(Protection::Reverts) ? "true}" : "false}"));
+    if (m_world.setup() == Setup::All)
+        node.put(*ResourcePath::policies().member("shop"),
+                 QByteArray(R"({"name": "shop", "covers": "/app/shop", "waves": "site-*", "auto_revert": )")
+                     + (m_world.has(Protection::Reverts) ? "true}" : "false}"));
+    if (m_world.setup() < Setup::Budget)
+        return;
     QByteArray policy = R"({"name": "web", "covers": "/srv/web")";
     if (m_world.has(Protection::Floor))
         policy += R"(, "floor": "50%")";
@@ -42,36 +46,41 @@ void Operator::storePolicies(RegistryNode &node) const
     node.put(*ResourcePath::policies().member("web"), policy + '}');
 }
 
-size_t Operator::addInstance(size_t site, VirtualTime delay)
-{
-    const size_t number = m_world.machines.size();
-    m_world.machines.push_back({.number = number,
-                                .site = site,
-                                .host = *SystemWorld::service().member(QByteArray('w' + QByteArray::number(number))),
-                                .downUntil = m_world.now() + delay});
-    m_instances.emplace_back(m_world, m_registry, m_checker, m_world.machines.back());
-    return number;
-}
-
 void Operator::carryOut(const Script::Event &event)
 {
-    if (event.action > Script::Action::Rotate) {
-        for (const size_t target : event.targets)
-            disturb(event, target);
-    } else {
+    Script::Event done = event;
+    m_world.expectChange(m_world.now());
+    if (event.isChange()) {
         const size_t config = event.targets.front();
-        size_t &last = m_lastChanges.at(m_world.script.configs[config].application);
-        last = std::max(last, config);
-        if (config != last || m_world.now() >= Script::end)
+        const Script::Event *&last = m_lastChanges.at(m_world.script.configs[config].application);
+        last = std::max(last, &event, std::less());
+        if (&event != last || m_world.now() >= m_world.script.end)
             return;
-        if (!m_registry.leader() || !change(*m_registry.leader(), event.action, config))
+        done.action = actionFor(event);
+        if (!m_registry.leader() || !change(*m_registry.leader(), done.action, config))
             return m_world.timeline.after(5 * second, [this, &event] { carryOut(event); });
     }
-    m_world.trace.add(TraceLog::noNode, [&] { return "EVENT: " + m_world.script.describe(event); });
-    m_checker.happened(event);
+    m_world.trace.add(TraceLog::noNode, [&] { return "EVENT: " + m_world.script.describe(done); });
+    m_world.notify(&SystemObserver::happened, done);
+    if (event.isChange())
+        return;
+    alterWorld(event);
+    for (const size_t target : event.targets)
+        disturb(event, target);
 }
 
 // ---- Changes
+
+/// Plain files have no rollouts. Under the policy of the shop, only an emergency write is direct.
+Script::Action Operator::actionFor(const Script::Event &change) const
+{
+    using enum Script::Action;
+    if (change.action == RollOut && m_world.setup() == Setup::Plain)
+        return Write;
+    const bool isProtected
+        = m_world.setup() == Setup::All && m_world.script.configs[change.targets.front()].application == Script::Shop;
+    return isProtected && (change.action == Write || change.action == Undo) ? Emergency : change.action;
+}
 
 Document Operator::documentOf(size_t config) const
 {
@@ -87,9 +96,9 @@ bool Operator::change(RegistryNode &node, Script::Action action, size_t config)
     const Document document = documentOf(config);
     const RecordPointer base = node.store().find(document.path);
     const size_t password = m_world.passwords[SystemWorld::configIn(base->body())];
-    if (action != Rotate)
+    if (action != Rotate && !m_world.script.configs[config].hasNewPassword && !m_registry.wasStored(config))
         m_world.passwords[config] = password;
-    if (action == Write || action == Emergency)
+    if (action != RollOut && action != Rotate)
         return bool(
             node.write({.document = document, .fields = action == Emergency ? withEmergency({}) : QByteArray()}));
     const RolloutStart start{base, document,
@@ -114,9 +123,9 @@ void Operator::revokeOnceUnused(size_t password)
 bool Operator::isInUse(size_t password, const Store &store) const
 {
     std::vector configs{SystemWorld::configIn(store.find(SystemWorld::pathOf(Script::Shop))->body())};
-    for (const size_t number : m_machines) {
-        configs.push_back(m_world.machines[number].configs[Script::Shop]);
-        for (const client::SharedOffer &offer : m_instances[number].memoryOf(Script::Shop).versions) {
+    for (size_t slot = 0; slot < m_world.script.instances; ++slot) {
+        configs.push_back(m_platform.machineIn(slot).configs[Script::Shop]);
+        for (const client::SharedOffer &offer : m_platform.instanceIn(slot).memoryOf(Script::Shop).versions) {
             if (!m_world.script.revokesEarly)
                 configs.push_back(std::stoul(offer->configuration.bytes));
         }
@@ -126,25 +135,61 @@ bool Operator::isInUse(size_t password, const Store &store) const
 
 // ---- Faults
 
+/// Carries out the events that have no targets.
+void Operator::alterWorld(const Script::Event &event)
+{
+    using enum Script::Action;
+    if (event.action == DeployCode)
+        ++m_world.code;
+    if (event.action == Deploy || event.action == DeployCode)
+        m_platform.deploy();
+    else if (event.action == ChangeHosts)
+        ++m_world.hostList;
+    else if (event.action == Grow)
+        m_world.startTime = event.length;
+    else if (event.action == OpenAddress)
+        ++m_world.newestAddress;
+    else if (event.action == CloseAddress)
+        ++m_world.oldestAddress;
+}
+
+void Operator::extend(VirtualTime &until, VirtualTime length) const
+{
+    until = std::max(until, m_world.now() + length);
+}
+
 void Operator::disturb(const Script::Event &event, size_t target)
 {
     using enum Script::Action;
-    const auto extend = [&](VirtualTime &until) { until = std::max(until, m_world.now() + event.length); };
     if (event.action == DatabaseFails)
-        return extend(m_world.sites.at(target).databaseDownUntil);
-    if (event.action == LoseNode || event.action == CutSite) {
-        SystemWorld::Site &site = m_world.sites.at(target);
-        extend(event.action == LoseNode ? site.nodeDownUntil : site.cutUntil);
-        return m_world.timeline.after(event.length + Registry::catchUpTime, [this] { m_registry.compare(); });
-    }
-    Machine &machine = m_world.machines[m_machines[target]];
+        return extend(m_world.sites.at(target).databaseDownUntil, event.length);
+    if (event.action != LoseNode && event.action != CutSite)
+        return disturbInstance(event, target);
+    SystemWorld::Site &site = m_world.sites.at(target);
+    extend(event.action == LoseNode ? site.nodeDownUntil : site.cutUntil, event.length);
+    m_world.timeline.after(event.length + Registry::catchUpTime, [this] { m_registry.compare(); });
+}
+
+void Operator::disturbInstance(const Script::Event &event, size_t slot)
+{
+    using enum Script::Action;
+    Machine &machine = m_platform.machineIn(slot);
     if (event.action == Maintenance) {
         disable(machine, event.length);
     } else if (event.action == Replace) {
         machine.downUntil = farAhead;
-        m_machines[target] = addInstance(machine.site, event.length);
+        machine.isRetired = true;
+        m_platform.replace(slot, event.length);
+    } else if (event.action == ScaleOut) {
+        m_world.timeline.after(event.length, [this, old = m_platform.replace(slot, 0)] { m_platform.retire(old); });
+    } else if (event.action == ScaleIn) {
+        m_platform.retire(m_platform.replace(slot, event.length));
+    } else if (event.action == Stop) {
+        m_platform.stop(slot, event.length);
+    } else if (event.action == FillDisk) {
+        extend(machine.diskFullUntil, event.length);
     } else {
-        extend(event.action == Mute ? machine.mutedUntil : machine.downUntil);
+        extend(event.action == Mute ? machine.mutedUntil : machine.downUntil, event.length);
     }
 }
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "systemchecker.h"
+#include "system/checks/systemchecker.h"
 
 #include <algorithm>
 
@@ -41,7 +41,7 @@ void SystemChecker::happened(const Script::Event &event)
         return;
     for (size_t config = Script::applications.size(); config < m_versions.size(); ++config) {
         Version &version = m_versions[config];
-        if (m_world.now() > version.startedAt + Script::probation)
+        if (m_world.now() > version.startedAt + m_world.script.probation)
             continue;
         if (++version.databaseFailures == 1 && !m_world.isFlawed(config)
             && m_world.script.configs[config].application == Script::Shop)
@@ -97,7 +97,6 @@ void SystemChecker::tick(Registry &registry)
 
 void SystemChecker::reverted(size_t config)
 {
-    m_world.trace.add(TraceLog::noNode, [=] { return "the leader reverts " + QByteArray::number(config); });
     if (m_world.isFlawed(config))
         count("1: a flawed version is reverted");
     else if (const char *excuse = excuseForRevert(config))
@@ -154,9 +153,9 @@ void SystemChecker::interrupts(const Machine &machine, const Machine::Configs &n
     if (std::erase_if(m_interrupted, [this](const auto &one) { return m_world.now() >= one.second + 2 * minute; }) > 0)
         count("3, excused: another one has been interrupted for two minutes");
     m_interrupted.emplace(machine.number, m_world.now());
-    if (m_interrupted.size() <= budget())
+    if (m_interrupted.size() <= m_world.budget())
         return;
-    QByteArray text = "the budget is " + QByteArray::number(budget()) + ", but these are interrupted:";
+    QByteArray text = "the budget is " + QByteArray::number(m_world.budget()) + ", but these are interrupted:";
     for (const auto &[number, since] : m_interrupted)
         text += ' ' + m_world.machines[number].host.name().toByteArray();
     violated(text);
@@ -171,11 +170,6 @@ const char *SystemChecker::excuseForInterruption(const Machine &machine, const M
             return "an emergency write";
     }
     return m_world.now() < m_partitionEnd + spreadTime || !machine.heardSince ? "a partition" : nullptr;
-}
-
-size_t SystemChecker::budget() const
-{
-    return std::max<size_t>(1, m_world.script.instances * size_t(m_world.script.budget) / 100);
 }
 
 // ---- 4. While an instance serves, is heard and is in service, discovery is not empty.

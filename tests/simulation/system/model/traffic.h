@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "registry.h"
+#include "system/model/registry.h"
 
 #include <array>
 #include <vector>
@@ -13,6 +13,8 @@ namespace nesoi::simulation
 
 /// The requests to the service. A proxy in each site spreads them evenly over the hosts that discovery has listed up to
 /// a second ago. It has no health checks and no retries. Requests are a flow, so that chance adds no noise.
+///
+/// A job has no requests. Each period without a successful run counts like the requests of that period.
 class Traffic
 {
 public:
@@ -26,13 +28,16 @@ public:
     [[nodiscard]] qint64 failed() const { return qRound64(m_failed); }
 
 private:
+    void countJobs();
     void readDiscovery();
+    void spread(double share, bool needsMaster, std::vector<double> &shares) const;
     [[nodiscard]] double servedShare() const;
 
     const SystemWorld &m_world;
     Registry &m_registry;
     std::array<std::vector<size_t>, Script::maxSites> m_backends;
     VirtualTime m_readAt = longAgo;
+    VirtualTime m_periodEnd = 0; ///< Of a job
     double m_sent = 0;
     double m_failed = 0;
     int m_tracedPercent = 0;

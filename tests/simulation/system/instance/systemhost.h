@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "registry.h"
 #include "rules/reportrule.h"
+#include "system/model/registry.h"
 
 #include <array>
 #include <optional>
@@ -13,7 +13,8 @@
 namespace nesoi::simulation
 {
 
-/// Writes the host of one process and its reports, as Registration, HealthReporter and RolloutReporter do.
+/// Writes the host of one process and its reports, as Registration, HealthReporter and RolloutReporter do. For a
+/// job, it writes nothing.
 class SystemHost
 {
 public:
@@ -39,6 +40,9 @@ public:
 
     void setNotes(Notes notes);
     void enter(InstanceState state);
+    void stopUnasked() { m_rule.stopUnasked("Simulated", m_world.steadyNow()); }
+    /// The process was told to stop. rollout: the one that must learn of this, or an empty string.
+    void noteStop(Script::Application application, const std::string &rollout);
     /// Sends a heartbeat after a success.
     void checked(bool isHealthy);
     void remove();
@@ -62,7 +66,8 @@ private:
     [[nodiscard]] ConfigValue attributes() const;
     [[nodiscard]] Document hostDocument() const;
     void sendHealth(RegistryNode &node, const client::ReportRule::Report &report);
-    void sendRefusals(RegistryNode &node);
+    void sendRolloutReport(RegistryNode &node);
+    void logRefusals(const Notes &notes) const;
 
     const SystemWorld &m_world;
     Registry &m_registry;
@@ -74,7 +79,8 @@ private:
     bool m_mayBeRegistered = false;
     bool m_isLeftToExpire = false;
     bool m_hasFloor = false;
-    bool m_hasNewRefusal = false;
+    std::array<std::string, Script::applications.size()> m_rolloutsAtStop;
+    bool m_owesRolloutReport = false;
     VirtualTime m_expiresAt = 0;
     std::optional<Health> m_sent;
     VirtualTime m_sentAt = longAgo;

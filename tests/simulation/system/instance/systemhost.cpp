@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "systemhost.h"
+#include "system/instance/systemhost.h"
 
 #include "common/api/instances/hostattributes.h"
 #include "resource/canonicaljson.h"
@@ -57,9 +57,31 @@ SystemHost::SystemHost(const SystemWorld &world, Registry &registry, Machine &ma
 void SystemHost::setNotes(Notes notes)
 {
     for (const size_t number : Script::applications)
-        m_hasNewRefusal |= notes.applications[number].refusesRollout && !m_notes.applications[number].refusesRollout;
+        m_owesRolloutReport
+            |= notes.applications[number].refusesRollout && !m_notes.applications[number].refusesRollout;
+    logRefusals(notes);
     m_notes = std::move(notes);
     m_document.reset();
+}
+
+void SystemHost::logRefusals(const Notes &notes) const
+{
+    for (const Script::Application application : Script::applications) {
+        const std::optional<RefusedVersion> &refusal = notes.applications[application].refusal;
+        if (refusal == m_notes.applications[application].refusal)
+            continue;
+        m_world.log(m_machine, [&] {
+            const QByteArray path = SystemWorld::pathOf(application).text();
+            return refusal ? "refuses a version of " + path + ": " + toByteArray(refusal->detail)
+                           : "refuses no version of " + path;
+        });
+    }
+}
+
+void SystemHost::noteStop(Script::Application application, const std::string &rollout)
+{
+    m_rolloutsAtStop[application] = rollout;
+    m_owesRolloutReport |= !rollout.empty();
 }
 
 void SystemHost::enter(InstanceState state)
@@ -135,6 +157,8 @@ Document SystemHost::hostDocument() const
     object.set("reap", jsonNumber(3600));
     for (const char *name : {host_attribute::turnSupport, host_attribute::siteSupport, host_attribute::budgetSupport})
         object.set(name, jsonNumber(1));
+    if (m_machine.isMaster)
+        object.set("master", jsonBoolean(true));
     if (m_notes.isTrial)
         object.set(host_attribute::trial, ConfigValue::string(std::to_string(m_startedAt)));
     return *parseDocument(m_machine.host, toByteArray(printCompact(object)), {}, {});
@@ -143,10 +167,10 @@ Document SystemHost::hostDocument() const
 void SystemHost::sendReports()
 {
     RegistryNode *node = m_registry.nodeFor(m_machine);
-    if (!node)
+    if (!node || m_world.script.isJob())
         return;
-    if (m_hasNewRefusal)
-        sendRefusals(*node);
+    if (m_owesRolloutReport)
+        sendRolloutReport(*node);
     if (const std::optional<client::ReportRule::Report> report = m_rule.report())
         return sendHealth(*node, *report);
     if (m_sent && m_sent->state == InstanceState::Unhealthy)
@@ -169,6 +193,8 @@ void SystemHost::sendHealth(RegistryNode &node, const client::ReportRule::Report
         object.set(host_attribute::state, enumValue(instanceStateNames, report.state));
     if (report.state == InstanceState::Crashed)
         object.set("uptime_ms", jsonNumber(1 + (m_world.now() - m_startedAt) / millisecond));
+    if (report.isUnplanned)
+        object.set(host_attribute::unplanned, jsonBoolean(true));
     if (health.isInterrupted)
         object.set(host_attribute::interrupted, jsonBoolean(true));
     node.put(m_machine.host.part(ResourceKind::Health), toByteArray(printCompact(object)));
@@ -177,13 +203,15 @@ void SystemHost::sendHealth(RegistryNode &node, const client::ReportRule::Report
     m_sentAt = m_world.now();
 }
 
-void SystemHost::sendRefusals(RegistryNode &node)
+void SystemHost::sendRolloutReport(RegistryNode &node)
 {
-    m_hasNewRefusal = false;
+    m_owesRolloutReport = false;
     ConfigValue object{ConfigValue::Type::Object};
     for (const Script::Application application : Script::applications) {
         if (const Notes::Application &notes = m_notes.applications[application]; notes.refusesRollout)
             setRefusal(object, application, *notes.refusal);
+        if (const std::string &rollout = m_rolloutsAtStop[application]; !rollout.empty())
+            setEntry(object, host_attribute::stopped, application, ConfigValue::string(rollout));
     }
     if (!object.children.empty())
         node.put(m_machine.host.part(ResourceKind::Report), toByteArray(printCompact(object)));

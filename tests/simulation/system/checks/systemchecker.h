@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "registry.h"
+#include "system/model/registry.h"
 
 #include <map>
 #include <set>
@@ -11,20 +11,18 @@
 namespace nesoi::simulation
 {
 
-/// Has the four checks of docs/internals/system-simulation.md. They judge by the SystemWorld.
-class SystemChecker
+/// Has the four checks of a run with overlapping events. They judge by the SystemWorld.
+class SystemChecker final : public SystemObserver
 {
 public:
     SystemChecker(const SystemWorld &world, SystemVerdict &verdict);
 
-    /// An event of the script has had its effect.
-    void happened(const Script::Event &event);
-    void started(const Machine &machine);
-    void checked(const Machine &machine, bool isHealthy);
-    /// `nesoi run` takes the program out of discovery, to restart it with these configurations.
-    void interrupts(const Machine &machine, const Machine::Configs &next);
-    void reverted(size_t config);
-    void tick(Registry &registry);
+    void happened(const Script::Event &event) override;
+    void started(const Machine &machine) override;
+    void checked(const Machine &machine, bool isHealthy) override;
+    void interrupts(const Machine &machine, const Machine::Configs &next) override;
+    void reverted(size_t config) override;
+    void tick(Registry &registry) override;
 
     /// Returns whether no flawed version has been where it must not stay, for long enough to call it the end.
     [[nodiscard]] bool hasSettled() const;
@@ -43,7 +41,6 @@ private:
     [[nodiscard]] bool hadGoodVersion(const Machine &machine) const;
     [[nodiscard]] const char *excuseForRevert(size_t config) const;
     [[nodiscard]] const char *excuseForInterruption(const Machine &machine, const Machine::Configs &next) const;
-    [[nodiscard]] size_t budget() const;
     void count(const QByteArray &name) { ++m_verdict.cases[name]; }
     void violated(const QByteArray &text);
 

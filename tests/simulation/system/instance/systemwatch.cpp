@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "systemwatch.h"
+#include "system/instance/systemwatch.h"
 
 #include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
@@ -41,7 +41,8 @@ SystemWatch::SystemWatch(const SystemWorld &world, Registry &registry, const Mac
     , m_controller(controller)
     , m_disk(disk)
     , m_ledger(controller.addLedger(
-          {.hasPeers = world.has(Protection::Evidence) && !world.has(Mutant::BlameAtOnce), .lot = machine.number},
+          {.hasPeers = hasHost() && world.has(Protection::Evidence) && !world.has(Mutant::BlameAtOnce),
+           .lot = machine.number},
           disk.memory))
     , m_rule(machine.host.text().toStdString(), disk.lastFailure)
 {
@@ -61,8 +62,10 @@ bool SystemWatch::poll(RegistryNode *node)
         return false;
     if (hasNews) {
         m_revision = {node, node->revision()};
-        readApplication(*node);
-        readPart(node->store());
+        if (!m_world.has(Mutant::MissWrites) || !m_controller.isRunning())
+            readApplication(*node);
+        if (hasHost())
+            readPart(node->store());
     }
     m_ledger.useLocalCopy(m_disk.file);
     m_rule.advanceTo(now);
@@ -80,6 +83,8 @@ void SystemWatch::readApplication(RegistryNode &node)
     m_application = stored;
     m_disk.position = stored->version();
     const client::SharedOffer offer = offerOf(m_world, *stored);
+    if (!hasHost())
+        return m_ledger.store(offer);
     if (!takesTurnsInService(node.store(), *stored, SystemWorld::service()))
         return m_ledger.store(offer, hasLatecomerRules(*stored) ? client::TurnReason::Waves : client::TurnReason::None);
     if (!m_ledger.written()) {
@@ -136,8 +141,9 @@ void SystemWatch::askForPlace(RegistryNode *node)
             = m_queue.first == client::Controller::Queue::Service ? &Latecomers::placeInService : &Latecomers::placeOf;
         const TurnPlace place
             = (node->latecomers().*ask)(m_path, m_machine.host, m_world.clusterNow()).value_or(TurnPlace());
-        m_world.log(m_machine,
-                    [&] { return "has its place for " + m_path.text() + ": " + toByteArray(place.print()); });
+        if (m_world.scenario.tracesNodes)
+            m_world.log(m_machine,
+                        [&] { return "has its place for " + m_path.text() + ": " + toByteArray(place.print()); });
         pause = m_controller.observePlace(m_ledger, place, m_world.steadyNow());
     }
     m_asksAt = m_world.now() + pause.count() * second;
@@ -155,6 +161,7 @@ void SystemWatch::follow()
         offerCandidate();
     }
     std::ignore = m_ledger.takeTransitions();
+    keepMemory();
     if (const std::pair queue(m_controller.queueOf(m_ledger), m_ledger.awaitedVersion()); queue != m_queue) {
         m_queue = queue;
         m_asksAt = queue.first == client::Controller::Queue::None ? farAhead
@@ -162,14 +169,53 @@ void SystemWatch::follow()
     }
 }
 
-void SystemWatch::save() const
+/// See LocalCopy::keep().
+void SystemWatch::keepMemory()
 {
-    m_disk.memory = m_ledger.memory();
-    if (!m_world.has(Protection::Fallback) && !m_disk.memory.refusal)
-        m_disk.memory.versions.clear();
-    if (const client::SharedOffer good = m_ledger.good())
-        m_disk.file = std::make_shared<const client::Offer>(
-            client::Offer{{good->configuration.bytes}, client::Offer::Source::File});
+    client::Ledger::Memory memory = m_ledger.memory();
+    if (!m_world.has(Protection::Fallback) && !memory.refusal)
+        memory.versions.clear();
+    const bool endsRefusal = m_disk.memory.refusal && memory.refusal != m_disk.memory.refusal; // It is overwritten.
+    if (!isDiskFull() || endsRefusal)
+        m_disk.memory = std::move(memory);
+}
+
+/// See ApplicationWatch::write().
+bool SystemWatch::write(const client::SharedOffer &offer)
+{
+    if (!canWrite(offer)) {
+        m_world.log(m_machine, [&] { return "cannot write " + toByteArray(offer->configuration.bytes); });
+        if (m_ledger.hasChanged())
+            m_ledger.writeFailed();
+        if (!m_ledger.written() && !offer->isCandidate() && m_disk.file)
+            m_ledger.keepFiles(m_disk.file);
+        return false;
+    }
+    const client::SharedOffer good = offer->isCandidate() ? m_ledger.good() : offer;
+    m_disk.file = std::make_shared<const client::Offer>(
+        client::Offer{{good->configuration.bytes}, client::Offer::Source::File});
+    m_controller.written(m_ledger, offer, m_world.steadyNow());
+    return true;
+}
+
+/// On a full disk, only earlier content is written, in place.
+bool SystemWatch::canWrite(const client::SharedOffer &offer) const
+{
+    const client::SharedOffer &present = m_ledger.written() ? m_ledger.written() : m_disk.file;
+    if (!isDiskFull() || (present && present->configuration.bytes == offer->configuration.bytes))
+        return true;
+    if (offer->isCandidate() || !present)
+        return false;
+    const std::vector<client::SharedOffer> kept = m_ledger.memory().versions;
+    return (!kept.empty() && offer == kept.front()) || offer->version() < present->version();
+}
+
+bool SystemWatch::isIdleUntil(VirtualTime time) const
+{
+    const CandidateRule::Time end = SystemWorld::steadyTime(time);
+    const bool needsRefresh = m_rule.refreshTime() != m_refreshedAt && m_rule.refreshTime() <= end;
+    return m_asksAt > time && m_rule.dueTime().value_or(CandidateRule::Time::max()) > end
+        && !(m_rule.refreshTime() && needsRefresh);
 }
 
 } // namespace nesoi::simulation

@@ -7,11 +7,10 @@
 #include "live/liveness.h"
 #include "random.h"
 #include "rollout/leader/rolloutdriver.h"
-#include "systemworld.h"
+#include "system/model/systemworld.h"
 #include "turns/latecomers.h"
 
 #include <deque>
-#include <functional>
 #include <map>
 #include <set>
 #include <vector>
@@ -71,8 +70,7 @@ class Registry
 public:
     static constexpr VirtualTime catchUpTime = second; ///< From the return of a node or a site until it has all records
 
-    /// reverted: called with the configuration that the leader has reverted.
-    Registry(SystemWorld &world, std::function<void(size_t config)> reverted);
+    explicit Registry(SystemWorld &world);
     Q_DISABLE_COPY_MOVE(Registry)
 
     void tick();
@@ -85,6 +83,11 @@ public:
     [[nodiscard]] RegistryNode *nodeFor(const Machine &machine);
     [[nodiscard]] RegistryNode *leader() const { return m_leader && hasMajority(*m_leader) ? m_leader : nullptr; }
     [[nodiscard]] bool hasMajority(const RegistryNode &node) const;
+    /// Returns whether a rollout is in flight.
+    [[nodiscard]] bool hasRollout() const { return !m_rollouts.empty(); }
+    /// Returns the configurations that were stored last.
+    [[nodiscard]] const Machine::Configs &storedConfigs() const { return m_storedConfigs; }
+    [[nodiscard]] bool wasStored(size_t config) const;
     /// Returns the version of an application that this one has replaced, or null.
     [[nodiscard]] RecordPointer replacedBy(const Record &application) const;
     [[nodiscard]] RolloutSeats &seatsOf(const RecordPointer &rollout);
@@ -92,16 +95,19 @@ public:
     [[nodiscard]] RecordPointer findVersion(const ResourcePath &application, QByteArrayView updatedAt) const;
 
 private:
+    void note(const RegistryNode &node, const RecordPointer &record);
+    void noteRollout(const Record &rollout);
     [[nodiscard]] bool areLinked(const RegistryNode &a, const RegistryNode &b, VirtualTime time = 0) const;
 
     SystemWorld &m_world;
-    const std::function<void(size_t)> m_reverted;
     Random m_random;
     std::deque<RegistryNode> m_nodes;
     RegistryNode *m_leader = nullptr;
     VirtualTime m_ledAt = longAgo;
     std::set<ResourcePath> m_paths; ///< Of all records
     std::vector<RecordPointer> m_history; ///< Of the applications
+    Machine::Configs m_storedConfigs{};
+    std::set<ResourcePath> m_rollouts; ///< Those in flight
     std::map<RecordPointer, RolloutSeats> m_seats;
 };
 

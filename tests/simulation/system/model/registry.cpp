@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "registry.h"
+#include "system/model/registry.h"
 
+#include "common/api/rollouts/rolloutstate.h"
 #include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
 #include "store/recordfields.h"
@@ -123,9 +124,8 @@ void RegistryNode::tick()
 
 // ---- Between the nodes
 
-Registry::Registry(SystemWorld &world, std::function<void(size_t)> reverted)
+Registry::Registry(SystemWorld &world)
     : m_world(world)
-    , m_reverted(std::move(reverted))
     , m_random(world.scenario.seed)
 {
     for (size_t site = 0; site < Script::maxSites; ++site)
@@ -148,24 +148,48 @@ void Registry::tick()
 void Registry::replicate(const RegistryNode &from, const std::vector<RecordPointer> &records)
 {
     for (const RecordPointer &record : records) {
-        if (record->isRefresh())
-            continue;
-        m_paths.insert(record->path());
-        m_world.trace.add(int(from.site()), [&] {
-            return (record->isTombstone() ? "deletes " : "stores ") + record->path().text() + ' '
-                + record->body().toByteArray().simplified();
-        });
-        if (record->pathKind() != ResourceKind::Application)
-            continue;
-        m_history.push_back(record);
-        if (revertTimeIn(record->fields()))
-            m_reverted(SystemWorld::configIn(replacedBy(*record)->body()));
+        if (!record->isRefresh())
+            note(from, record);
     }
     for (RegistryNode &to : m_nodes) {
         const VirtualTime delay = m_random.between(1, m_random.chance(0.02) ? 500 : 40) * millisecond;
         if (&to != &from && areLinked(from, to))
             m_world.timeline.after(delay, [&to, records] { to.merge(records); });
     }
+}
+
+void Registry::note(const RegistryNode &node, const RecordPointer &record)
+{
+    m_paths.insert(record->path());
+    if (m_world.scenario.tracesNodes) {
+        m_world.trace.add(int(node.site()), [&] {
+            return (record->isTombstone() ? "deletes " : "stores ") + record->path().text() + ' '
+                + record->body().toByteArray().simplified();
+        });
+    }
+    if (record->pathKind() == ResourceKind::Rollout)
+        noteRollout(*record);
+    if (record->pathKind() != ResourceKind::Application)
+        return;
+    m_world.expectChange(m_world.now());
+    m_history.push_back(record);
+    const size_t config = SystemWorld::configIn(record->body());
+    m_storedConfigs[m_world.script.configs[config].application] = config;
+    if (!revertTimeIn(record->fields()))
+        return;
+    const size_t reverted = SystemWorld::configIn(replacedBy(*record)->body());
+    m_world.trace.add(TraceLog::noNode, [=] { return "the leader reverts " + QByteArray::number(reverted); });
+    m_world.notify(&SystemObserver::reverted, reverted);
+}
+
+void Registry::noteRollout(const Record &rollout)
+{
+    m_world.expectChange(m_world.now());
+    const std::string state = parseJsonOrNull(asStd(rollout.body())).at("state").text;
+    if (parseRolloutState(state).value_or(RolloutState::Aborted) <= RolloutState::Promoting)
+        m_rollouts.insert(rollout.path());
+    else if (m_rollouts.erase(rollout.path()) > 0)
+        m_world.trace.add(TraceLog::noNode, [&] { return "the rollout ends as " + toByteArray(state); });
 }
 
 void Registry::compare()
@@ -217,6 +241,12 @@ RolloutSeats &Registry::seatsOf(const RecordPointer &rollout)
     if (!m_seats.contains(rollout))
         m_seats.try_emplace(rollout, parseJsonOrNull(asStd(rollout->body())));
     return m_seats.at(rollout);
+}
+
+bool Registry::wasStored(size_t config) const
+{
+    return std::ranges::any_of(
+        m_history, [config](const RecordPointer &record) { return SystemWorld::configIn(record->body()) == config; });
 }
 
 RecordPointer Registry::replacedBy(const Record &application) const

@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "system/checks/budgetchecker.h"
+
+#include "system/model/registry.h"
+
+#include <algorithm>
+
+namespace nesoi::simulation
+{
+
+namespace
+{
+
+constexpr VirtualTime maxWait = 5 * minute; ///< For a trial during an outage, and for a write besides its turns
+constexpr VirtualTime maxUndoPause = 10 * second; ///< Between two turns. A canary bakes for longer.
+
+} // namespace
+
+void BudgetChecker::happened(const Script::Event &event)
+{
+    using enum Script::Action;
+    if (event.action == Mute || event.action == CutSite)
+        m_partitionEnd = std::max(m_partitionEnd, m_world.now() + event.length + 2 * Registry::catchUpTime);
+    if (!event.isChange())
+        return;
+    const size_t config = event.targets.front();
+    const DirectWrite write{m_world.now(), m_world.script.configs[config].application, config};
+    if (event.action != RollOut)
+        m_writes.push_back(write);
+    if (event.action == Emergency)
+        m_emergencies.insert(config);
+    m_undo = event.action == Undo ? std::optional(write) : std::nullopt;
+}
+
+void BudgetChecker::started(const Machine &machine)
+{
+    m_interruptedAt.erase(machine.number);
+}
+
+void BudgetChecker::interrupts(const Machine &machine, const Machine::Configs &next)
+{
+    const bool wasServing = isServing(machine);
+    m_interruptedAt[machine.number] = m_world.now();
+    const bool isEmergency = std::ranges::any_of(Script::applications, [&](Script::Application application) {
+        return next[application] != machine.configs[application] && m_emergencies.contains(next[application]);
+    });
+    if (!wasServing || isEmergency || m_world.now() < m_partitionEnd || m_world.script.isJob())
+        return;
+    checkGate(machine, next);
+    if (machine.isMaster && m_world.script.instances > 1)
+        checkMaster(machine, next);
+}
+
+bool BudgetChecker::isServing(const Machine &machine) const
+{
+    return m_world.isHealthy(machine) && !m_interruptedAt.contains(machine.number) && !machine.isRetired;
+}
+
+/// An instance that has just served uses the budget until it is back, whatever has stopped it.
+void BudgetChecker::checkGate(const Machine &machine, const Machine::Configs &next)
+{
+    count(Check::Gate, "a serving instance is interrupted");
+    const auto away = std::ranges::count_if(m_world.machines, [this](const Machine &other) {
+        return !other.isRetired && !isServing(other) && m_world.now() < other.healthyAt + m_world.restartTime();
+    });
+    if (size_t(away) > m_world.budget())
+        violated(Check::Gate, machine,
+                 QByteArray(next == machine.configs ? "restarts for new hosts" : "restarts") + ", so "
+                     + QByteArray::number(away) + " instances are away with a budget of "
+                     + QByteArray::number(m_world.budget()));
+}
+
+/// A master gets only a version that has passed elsewhere.
+void BudgetChecker::checkMaster(const Machine &machine, const Machine::Configs &next)
+{
+    count(Check::Master, "a master is interrupted");
+    for (const size_t config : next) {
+        if (std::ranges::none_of(m_world.machines,
+                                 [=](const Machine &one) { return one.healthyConfigs.contains(config); }))
+            violated(Check::Master, machine, "is the master, and the first to try " + QByteArray::number(config));
+    }
+}
+
+void BudgetChecker::tick(Registry &registry)
+{
+    if (m_world.script.isJob())
+        return;
+    const Machine::Configs stored = registry.storedConfigs();
+    checkHold(stored);
+    for (const Machine &machine : m_world.machines) {
+        if (machine.isRetired)
+            continue;
+        if (!isServing(machine))
+            m_busyAt = m_world.now();
+        if (!m_world.wouldWork(machine, stored) || m_world.now() < std::max(machine.diskFullUntil, m_partitionEnd))
+            m_obstructedAt = m_world.now();
+        checkLag(machine, stored);
+    }
+    checkUndo();
+}
+
+/// If no instance serves and the stored versions would work, an instance tries them.
+void BudgetChecker::checkHold(const Machine::Configs &stored)
+{
+    const auto servesOrTries = [&](const Machine &machine) {
+        return m_world.isHealthy(machine) || (machine.readyAt && machine.configs == stored);
+    };
+    const auto helped = std::ranges::find_if(m_world.machines, [&](const Machine &machine) {
+        return !machine.isRetired && m_world.wouldWork(machine, stored);
+    });
+    if (helped == m_world.machines.end() || std::ranges::any_of(m_world.machines, servesOrTries))
+        m_unheldAt = m_world.now();
+    else if (m_world.now() > m_unheldAt + maxWait + 2 * m_world.restartTime())
+        violated(Check::Hold, *helped, "stays down like all others, although the stored versions would work");
+}
+
+/// Each direct write, or a later one, arrives after the turns of all instances at the latest.
+void BudgetChecker::checkLag(const Machine &machine, const Machine::Configs &stored)
+{
+    const VirtualTime maxLag = maxWait + qint64(m_world.script.instances) * m_world.restartTime();
+    for (const Script::Application application : Script::applications) {
+        VirtualTime &arrival = m_arrivals[{machine.number, application}];
+        for (const DirectWrite &write : m_writes) {
+            const bool hasArrived
+                = machine.configs[application] == stored[application] || machine.configs[application] == write.config;
+            if (write.application == application && hasArrived)
+                arrival = std::max(arrival, write.time);
+        }
+        const auto oldest = std::ranges::find_if(m_writes, [&](const DirectWrite &write) {
+            return write.application == application && write.time > arrival;
+        });
+        if (oldest != m_writes.end() && m_world.now() > std::max(oldest->time, m_obstructedAt) + maxLag)
+            violated(Check::Lag, machine, "has got no write since the one at " + inSeconds(oldest->time));
+    }
+}
+
+/// An undo needs no canary, so its turns follow each other without a pause.
+void BudgetChecker::checkUndo()
+{
+    if (!m_undo || m_world.now() <= std::max({m_undo->time, m_busyAt, m_obstructedAt}) + maxUndoPause)
+        return;
+    for (const Machine &machine : m_world.machines) {
+        if (!machine.isRetired && machine.configs[m_undo->application] != m_undo->config)
+            violated(Check::Undo, machine, "waits for an undo, although all instances serve");
+    }
+    count(Check::Undo, "all instances serve after an undo");
+    m_undo.reset();
+}
+
+} // namespace nesoi::simulation

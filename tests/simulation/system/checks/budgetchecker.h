@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "system/checks/episodechecker.h"
+
+#include <map>
+#include <vector>
+
+namespace nesoi::simulation
+{
+
+/// Has the checks that concern a restart budget: `hold`, `gate`, `lag`, `undo` and `master`.
+class BudgetChecker final : public EpisodeChecker
+{
+public:
+    using EpisodeChecker::EpisodeChecker;
+
+    void happened(const Script::Event &event) override;
+    void started(const Machine &machine) override;
+    void interrupts(const Machine &machine, const Machine::Configs &next) override;
+    void tick(Registry &registry) override;
+
+private:
+    struct DirectWrite {
+        VirtualTime time = 0;
+        Script::Application application = Script::Shop;
+        size_t config = 0;
+    };
+
+    void checkGate(const Machine &machine, const Machine::Configs &next);
+    void checkMaster(const Machine &machine, const Machine::Configs &next);
+    void checkHold(const Machine::Configs &stored);
+    void checkLag(const Machine &machine, const Machine::Configs &stored);
+    void checkUndo();
+    [[nodiscard]] bool isServing(const Machine &machine) const;
+
+    std::vector<DirectWrite> m_writes;
+    std::map<std::pair<size_t, Script::Application>, VirtualTime> m_arrivals; ///< The time of a machine's newest write
+    std::map<size_t, VirtualTime> m_interruptedAt; ///< By machine, until its next start
+    std::set<size_t> m_emergencies;
+    std::optional<DirectWrite> m_undo; ///< Until the next change
+    VirtualTime m_partitionEnd = longAgo;
+    VirtualTime m_unheldAt = 0; ///< The last time that no hold has kept the service down
+    VirtualTime m_obstructedAt = 0; ///< The last time that a stored version could not have been delivered
+    VirtualTime m_busyAt = 0; ///< The last time that an instance did not serve
+};
+
+} // namespace nesoi::simulation
