@@ -7,6 +7,7 @@
 #include "system/plaincomparison.h"
 #include "system/scripts/namedscripts.h"
 
+#include <QByteArrayList>
 #include <QTest>
 
 namespace tst_simulatedsystem
@@ -126,6 +127,18 @@ private Q_SLOTS:
         QVERIFY2(violation.isEmpty(), violation);
     }
 
+    void fallbackIsNeverWorseThanPlainFiles()
+    {
+        PlainComparison comparison(PlainComparison::checksOf(Setup::Fallback));
+        QByteArrayList violations;
+        for (quint64 seed = 1; seed <= 60; ++seed) {
+            for (const QByteArray &violation : comparison.add({.seed = seed, .setup = Setup::Fallback}))
+                violations.append("seed " + QByteArray::number(seed) + ": " + violation);
+        }
+        QEXPECT_FAIL("", "Slow starts and exit code 0 count as failures, and a refusal outlasts a move.", Abort);
+        QVERIFY2(violations.isEmpty(), violations.join('\n'));
+    }
+
     void plainFilesPassAllChecks()
     {
         PlainComparison comparison(PlainComparison::checksOf(Setup::Plain));
@@ -159,8 +172,11 @@ private Q_SLOTS:
         QFETCH(const Mutant, mutant);
         QFETCH(const Check, check);
         QFETCH(const QByteArray, script);
-        const SystemScenario scenario{.setup = Setup::Fallback, .named = findNamedScript(script), .mutant = mutant};
+        SystemScenario scenario{.setup = Setup::Fallback, .named = findNamedScript(script), .mutant = mutant};
         QVERIFY(!violationOf(scenario, check).isEmpty());
+        scenario.mutant = Mutant::None;
+        QEXPECT_FAIL("success-as-crash", "Exit code 0 counts as a failure.", Abort);
+        QCOMPARE(violationOf(scenario, check), QByteArray());
     }
 };
 

@@ -44,8 +44,7 @@ public:
 
     void advance(VirtualTime step)
     {
-        m_world.skippedTime += step - shortStep;
-        m_world.timeline.runUntil(m_world.now() + step);
+        m_world.advance(step, step - shortStep);
         m_registry.tick();
         m_platform.tick();
         m_world.notify(&SystemObserver::tick, m_registry);

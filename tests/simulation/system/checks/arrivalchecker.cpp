@@ -44,7 +44,9 @@ void ArrivalChecker::started(const Machine &machine)
         trials.isLastSpoiled = false;
         Use &use = m_uses.try_emplace({machine.number, application}, Use{config}).first->second;
         if (use.config != config)
-            use = {config, m_world.now()};
+            use.since = m_world.now();
+        use.config = config;
+        use.hadGoodVersion |= !m_world.isFlawed(config);
     }
 }
 
@@ -114,6 +116,8 @@ void ArrivalChecker::checkArrival(const Machine &machine, Script::Application ap
     const QByteArray name = "the good version " + QByteArray::number(wanted);
     if (hasIt && use->second.since <= m_world.now() - steadyTime)
         count(Check::Arrival, "an instance has the good version");
+    else if (isStuckWithFlaw(machine, application == Script::Shop ? Script::Flags : Script::Shop))
+        count(Check::Arrival, "excused: the instance has never had a good version of the other application");
     else if (hasIt)
         violated(Check::Arrival, machine,
                  "has had " + name + " only for " + inSeconds(m_world.now() - use->second.since));
@@ -122,6 +126,12 @@ void ArrivalChecker::checkArrival(const Machine &machine, Script::Application ap
     else
         violated(Check::Arrival, machine,
                  "lacks " + name + (m_stored[application] == wanted ? "" : ", which is not stored"));
+}
+
+/// Such an instance fails with each version of the other application.
+bool ArrivalChecker::isStuckWithFlaw(const Machine &machine, Script::Application application)
+{
+    return m_world.isFlawed(m_stored[application]) && !m_uses[{machine.number, application}].hadGoodVersion;
 }
 
 /// An instance cannot tell a good version from a flawed one if it has failed in each trial, and the earlier one works.

@@ -33,11 +33,13 @@ private:
     struct Use {
         size_t config = 0;
         VirtualTime since = longAgo; ///< The machine has not started with another configuration since this time.
+        bool hadGoodVersion = false;
     };
 
     void noteObstacles(const Machine &machine);
     void checkArrival(const Machine &machine, Script::Application application);
     [[nodiscard]] const char *obstacleOn(const Machine &machine) const;
+    [[nodiscard]] bool isStuckWithFlaw(const Machine &machine, Script::Application application);
     [[nodiscard]] QByteArray excuseFor(const Machine &machine, size_t config);
 
     Machine::Configs m_wanted{Script::Shop, Script::Flags}; ///< What the operator has sent last

@@ -124,7 +124,7 @@ void SystemInstance::terminate(VirtualTime downUntil)
     if (isRepeated) // A service manager sends only one SIGTERM.
         return;
     m_world.log(m_machine, [] { return "is told to stop"; });
-    m_controller->judgeStop(m_world.steadyNow());
+    m_controller->stoppedFromOutside(m_world.steadyNow());
     for (const Script::Application application : Script::applications)
         m_host->noteStop(application, m_watches[application].rule().versionToReport());
     m_host->enter(InstanceState::Stopped);

@@ -212,10 +212,10 @@ bool SystemWatch::canWrite(const client::SharedOffer &offer) const
 
 bool SystemWatch::isIdleUntil(VirtualTime time) const
 {
-    const CandidateRule::Time end = SystemWorld::steadyTime(time);
-    const bool needsRefresh = m_rule.refreshTime() != m_refreshedAt && m_rule.refreshTime() <= end;
-    return m_asksAt > time && m_rule.dueTime().value_or(CandidateRule::Time::max()) > end
-        && !(m_rule.refreshTime() && needsRefresh);
+    const auto isDue
+        = [time](std::optional<CandidateRule::Time> due) { return due && *due <= SystemWorld::steadyTime(time); };
+    return m_asksAt > time && !isDue(m_rule.dueTime())
+        && (m_rule.refreshTime() == m_refreshedAt || !isDue(m_rule.refreshTime()));
 }
 
 } // namespace nesoi::simulation

@@ -37,6 +37,18 @@ size_t SystemWorld::configIn(QByteArrayView document)
     return topLevelMember(document, "config").toByteArray().toUInt();
 }
 
+qint64 SystemWorld::clusterNow() const
+{
+    return 1'782'000'000'000'000 + std::max(now(), m_idleUntil) - m_idleTime;
+}
+
+void SystemWorld::advance(VirtualTime time, VirtualTime idlePart)
+{
+    m_idleTime += idlePart;
+    m_idleUntil = now() + idlePart;
+    timeline.runUntil(now() + time);
+}
+
 std::chrono::steady_clock::time_point SystemWorld::steadyTime(VirtualTime time)
 {
     return std::chrono::steady_clock::time_point(std::chrono::microseconds(time - longAgo));

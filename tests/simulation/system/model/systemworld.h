@@ -78,9 +78,11 @@ struct SystemWorld {
     [[nodiscard]] static size_t configIn(QByteArrayView document);
 
     [[nodiscard]] VirtualTime now() const { return timeline.now(); }
-    [[nodiscard]] qint64 clusterNow() const { return 1'782'000'000'000'000 + now() - skippedTime; }
+    [[nodiscard]] qint64 clusterNow() const;
     [[nodiscard]] std::chrono::steady_clock::time_point steadyNow() const { return steadyTime(now()); }
     [[nodiscard]] static std::chrono::steady_clock::time_point steadyTime(VirtualTime time);
+    /// Lets time pass. The clocks of the nodes leave out the idle part, so that no host expires without its heartbeats.
+    void advance(VirtualTime time, VirtualTime idlePart);
     /// Notes that something changes at this time, so that the run takes short steps around it.
     void expectChange(VirtualTime time) { m_changeTimes.insert(time); }
     /// Returns whether the effects of all changes are over, and none is expected until this time.
@@ -123,7 +125,6 @@ struct SystemWorld {
     Timeline timeline;
     TraceLog trace;
     std::vector<SystemObserver *> observers;
-    VirtualTime skippedTime = 0; ///< The clocks of the nodes leave out most of a long step, so that no host expires.
     std::array<Site, Script::maxSites> sites;
     std::deque<Machine> machines;
     VirtualTime startTime = script.startTime; ///< Of the program
@@ -138,6 +139,8 @@ private:
     [[nodiscard]] bool showsFlaw(const Machine &machine, Script::Flaw early, Script::Flaw late) const;
 
     std::set<VirtualTime> m_changeTimes;
+    VirtualTime m_idleTime = 0; ///< The sum of all idle parts
+    VirtualTime m_idleUntil = 0;
 };
 
 } // namespace nesoi::simulation

@@ -53,7 +53,7 @@ Script slowStart()
 Script grownStart()
 {
     Script script = service(1, second);
-    script.events.push_back({eventTime - second, Grow, {}, 45 * second});
+    script.events.push_back({eventTime - second, Grow, {}, 100 * second});
     store(script, eventTime);
     return asEpisode(script, "good write");
 }
