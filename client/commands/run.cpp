@@ -108,6 +108,11 @@ std::vector<Option> registrationOptions(RunArguments &arguments)
                  "health check, which runs three times in this period.\nDefault: 10",
          .needs = "--srv",
          .range = {1, 86400}},
+        {.synopsis = "--start-timeout SECONDS",
+         .target = &arguments.run.startTimeout,
+         .help = "How long the program may need to become healthy\n"
+                 "after a start. Default: three times as long as its\nlast start",
+         .range = {0.1, 86400}},
         {.synopsis = "--drain SECONDS",
          .target = &arguments.run.drain,
          .help = "Waits after the host is deleted and before the\nprogram is stopped or restarted. Default: 0",

@@ -324,6 +324,8 @@ std::optional<Error> readCheckCommand(RunArguments &arguments)
     }
     if (arguments.provesReload && host.check.isEmpty())
         return Error{"--check-proves-reload needs a health check: add --check or --check-command."};
+    if (arguments.run.startTimeout > 0 && host.check.isEmpty())
+        return Error{"--start-timeout needs a health check: add --srv with --check or --check-command."};
     const bool seesFailedRestart = arguments.run.onChange == RunOptions::OnChange::Restart
         || (arguments.run.reloadInterrupts && !host.check.isEmpty());
     host.isUnproven = !seesFailedRestart && !arguments.provesReload;

@@ -55,6 +55,8 @@ class CheckCommand(FragileTest):
     def test_wrong_options_are_explained(self):
         for options, message in (("--check-command true", "--srv"), ("--srv a --check-command ''", "needs a command"),
                                  ("--srv a --check-command 'a | b'", "no shell"),
+                                 ("--srv a --start-timeout 2m", "--start-timeout needs a health check"),
+                                 ("--srv a --check-command true --start-timeout 0", "--start-timeout"),
                                  ("--srv a --check-proves-reload", "needs a health check")):
             self.assertIn(message, self.shell(f"nesoi run {options} -- true", 2).stderr)
 
