@@ -8,6 +8,7 @@
 #include "commands/instances.h"
 #include "common/api/rollouts/rolloutrecord.h"
 #include "common/api/status/statusproblems.h"
+#include "net/instancelist.h"
 
 #include <algorithm>
 #include <memory>
@@ -99,15 +100,30 @@ bool isGoodStatus(const ConfigValue &status)
         && std::ranges::all_of(status.at("incomplete").children, isHarmless);
 }
 
+/// Says what the instances of a service without hosts are doing. A restart or a stop has no entry in the status.
+void explainMissingHosts(Nodes &nodes, const std::string &service)
+{
+    constexpr int maxInstances = 10;
+    const InstanceList list(nodes, service, maxInstances);
+    if (list.instances().empty()) {
+        log(service + " has no hosts: nesoi get /srv lists the services, and nesoi instances also the stopped ones.");
+        return;
+    }
+    log(service + " has no hosts, because no instance is serving. See nesoi instances " + service + '.');
+    for (const ConfigValue &instance : list.instances())
+        log(instance.at("host").text + " (" + instance.at("state").text + " since "
+            + shortTime(instance.at("since").text) + " UTC): " + instance.at("reason").text);
+}
+
 /// Returns whether a path without entries exists. Otherwise a typing error would look like good news.
-bool confirmStatusPath(Requester &requester, const std::string &path)
+bool confirmStatusPath(Nodes &nodes, Requester &requester, const std::string &path)
 {
     if (path.find('/', 1) == std::string::npos)
         return true;
     const bool isService = matchesPath(path, {"/srv/*"});
     const std::optional<std::string> body = requester.read(isService ? path + "?limit=1" : path);
     if (body && isService && parseResponse(*body).children.empty()) {
-        log(path + " has no hosts: nesoi get /srv lists the services, and nesoi instances also the stopped ones.");
+        explainMissingHosts(nodes, path);
         return false;
     }
     return body.has_value();
@@ -124,7 +140,7 @@ int showStatus(CommonOptions &common, const std::string &path)
     const ConfigValue status = parseResponse(*text);
     if (status.find("entries") == nullptr) // Compat(0.2.0): These nodes respond with 404.
         return logError("This node has no status: upgrade it to 0.3.0, or ask another one.");
-    if (status.at("entries").children.empty() && !confirmStatusPath(requester, path)) {
+    if (status.at("entries").children.empty() && !confirmStatusPath(common.nodes, requester, path)) {
         if (!common.printsJson) // Instances may wait for the application.
             std::ranges::for_each(findStatusProblems(status), printStatusProblem);
         return std::max<int>(requester.exitCode(), Failure);
