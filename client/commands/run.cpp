@@ -72,6 +72,22 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
     };
 }
 
+std::vector<Option> stopOptions(RunArguments &arguments)
+{
+    Completion signals{Completion::Kind::Words};
+    for (const NamedSignal &signal : stopSignals)
+        signals.words.emplace_back(signal.name);
+    return {
+        {"--stop-signal SIGNAL", &arguments.stopSignal,
+         "Stops the program with INT, QUIT, HUP, USR1, USR2 or\nWINCH, also for a restart. Default: TERM", signals},
+        {.synopsis = "--stop-timeout SECONDS",
+         .target = &arguments.run.stop.timeout,
+         .help = "Kills the program this long after the stop signal.\n"
+                 "Default: 30 for a restart, and no limit if nesoi\nitself is stopped",
+         .range = {0.1, 86400}},
+    };
+}
+
 std::vector<Option> registrationOptions(RunArguments &arguments)
 {
     return {
@@ -167,7 +183,7 @@ Command makeRunCommand(CommonOptions &common)
     command.name = "run";
     command.synonyms = {"exec", "start"};
     command.summary = "Configures and registers a program, and can also start it";
-    command.options = joinOptions({configurationOptions(*options), registrationOptions(*options),
+    command.options = joinOptions({configurationOptions(*options), stopOptions(*options), registrationOptions(*options),
                                    electionOptions(*options), settingsFileOptions(common, *isDryRun)});
     command.program = "[-- PROGRAM [ARGUMENT]...]";
     command.examples = {

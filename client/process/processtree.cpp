@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <sstream>
 #include <utility>
 
 namespace nesoi::client
@@ -22,16 +23,26 @@ namespace
 {
 
 constexpr auto scanInterval = 100ms;
-constexpr auto trapTime = 5s; ///< For a script to stop its commands. Its trap cannot run during a foreground command.
+constexpr Clock::duration maxTrapTime = 5s;
+constexpr auto slowStopTime = 5s;
 constexpr auto flushTime = 1s; ///< For processes that end by themselves after the program, such as `tee`
 constexpr int maxKillRounds = 50;
 
+Clock::duration timeoutOf(const StopOptions &stop)
+{
+    return std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(stop.timeout));
+}
+
 } // namespace
 
-ProcessTree::ProcessTree(EventLoop &loop, std::function<void(int)> programEnded, std::function<void()> ended)
-    : m_programEnded(std::move(programEnded))
+ProcessTree::ProcessTree(EventLoop &loop, StopOptions stop, std::function<void(int)> programEnded,
+                         std::function<void()> ended, std::function<void(std::string)> describeStop)
+    : m_stop(stop)
+    , m_programEnded(std::move(programEnded))
     , m_ended(std::move(ended))
+    , m_describeStop(std::move(describeStop))
     , m_terminationTimer(loop, [this] { terminateNext(); })
+    , m_slowStopTimer(loop, [this] { m_describeStop("The program is still stopping."); })
     , m_killTimer(loop, [this] { killAll(); })
 {
     std::signal(SIGCHLD, SIG_DFL); // If it is ignored, Linux discards exit codes.
@@ -43,6 +54,7 @@ std::optional<StartFailure> ProcessTree::start(ProgramStart start)
     const ProcessTable table;
     m_otherProcesses = table.withDescendants(table.childrenOf(getpid()));
     start.endsWithParent = true;
+    start.defaultSignals.push_back(m_stop.signal.number);
     const Result<Keeper, StartFailure> keeper = startKeeper(start);
     if (!keeper)
         return keeper.error();
@@ -77,7 +89,7 @@ void ProcessTree::endProgram(int code)
 {
     m_isProgramRunning = false;
     m_terminationTimer.start(m_terminated.empty() ? flushTime : 0s);
-    killAfter(maxStopTime);
+    applyDefaultTimeout();
     m_programEnded(code);
 }
 
@@ -86,7 +98,10 @@ void ProcessTree::finish()
     if (m_isProgramRunning)
         endProgram(128 + SIGKILL);
     m_terminationTimer.stop();
+    m_slowStopTimer.stop();
     m_killTimer.stop();
+    if (m_killRounds == 0)
+        m_describeStop({});
     close(std::exchange(m_keeper, {}).exitCodePipe);
     reclaimTerminal();
     m_ended();
@@ -164,6 +179,10 @@ void ProcessTree::terminate()
 {
     if (isEmpty())
         return;
+    if (m_terminated.empty() && m_killRounds == 0)
+        m_slowStopTimer.start(slowStopTime);
+    if (m_stop.timeout > 0)
+        killAfter(timeoutOf(m_stop));
     sendToAll(SIGCONT); // A stopped process handles no signal.
     const ProcessTable table;
     for (const pid_t process : m_isProgramRunning ? std::vector{m_keeper.program} : roots(table))
@@ -175,10 +194,20 @@ void ProcessTree::terminateProcess(const ProcessTable &table, pid_t process)
 {
     if (isShell(process)) {
         for (const pid_t command : table.childrenOf(process))
-            m_shellCommands.emplace(command, Clock::now() + trapTime);
+            m_shellCommands.emplace(command, Clock::now() + trapTime());
     }
     m_terminated.insert(process);
-    kill(process, SIGTERM);
+    // Without a handler, a script or a helper could ignore another signal, or dump its core.
+    const bool getsStopSignal = table.isEmpty() || handlesSignal(process, m_stop.signal.number);
+    kill(process, getsStopSignal ? m_stop.signal.number : SIGTERM);
+}
+
+/// Returns how long a script has to stop its commands itself. Its trap cannot run during a foreground command.
+Clock::duration ProcessTree::trapTime() const
+{
+    if (m_stop.signal.number == SIGINT) // Shells expect that their commands get it too, as from Ctrl+C.
+        return {};
+    return m_stop.timeout > 0 ? std::min(maxTrapTime, timeoutOf(m_stop) / 2) : maxTrapTime;
 }
 
 void ProcessTree::terminateNext()
@@ -202,6 +231,13 @@ void ProcessTree::terminateNext()
         m_terminationTimer.start(scanInterval);
 }
 
+void ProcessTree::applyDefaultTimeout(Clock::duration delay)
+{
+    if (m_stop.timeout <= 0)
+        killAfter(delay + maxStopTime);
+}
+
+/// A time that is already set stays.
 void ProcessTree::killAfter(Clock::duration delay)
 {
     if (!m_killTimer.isActive())
@@ -211,9 +247,9 @@ void ProcessTree::killAfter(Clock::duration delay)
 void ProcessTree::killAll()
 {
     m_terminationTimer.stop();
+    m_slowStopTimer.stop();
     if (m_killRounds++ == 0)
-        log(m_keeper.process != 0 ? "Some processes of the program did not exit in time, and are being killed."
-                                  : "The process run-keeper was killed, so the program is being killed too.");
+        reportKill();
     if (m_keeper.process == 0 && roots(ProcessTable()).empty()) {
         finish();
     } else if (m_killRounds > maxKillRounds) {
@@ -223,6 +259,22 @@ void ProcessTree::killAll()
         sendToAll(SIGKILL);
         m_killTimer.start(scanInterval);
     }
+}
+
+void ProcessTree::reportKill() const
+{
+    if (m_keeper.process == 0) {
+        log("The process run-keeper was killed, so the program is being killed too. To stop the program, send SIGTERM "
+            "to nesoi instead.");
+        m_describeStop("The program was killed, because its process run-keeper was killed.");
+        return;
+    }
+    std::ostringstream limit;
+    limit << (m_stop.timeout > 0 ? m_stop.timeout : maxStopTime.count()) << " s after SIG" << m_stop.signal.name;
+    log("Some processes of the program did not exit in time, and are being killed. They were still running "
+        + limit.str() + ". Give them more time with --stop-timeout, or choose another signal with --stop-signal.");
+    m_describeStop((m_isProgramRunning ? "The program was killed " : "Processes of the program were killed ")
+                   + limit.str() + ": see --stop-timeout and --stop-signal.");
 }
 
 } // namespace nesoi::client

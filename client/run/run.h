@@ -6,6 +6,7 @@
 #include "base/configuration.h"
 #include "base/regularfile.h"
 #include "net/nodes.h"
+#include "process/stopoptions.h"
 #include "run/host/registration.h"
 #include "template/template.h"
 
@@ -47,6 +48,7 @@ struct RunOptions {
     double fallback = 0; ///< In seconds; 0: the program does not fall back.
     double drain = 0; ///< In seconds
     double startTimeout = 0; ///< In seconds; 0 if the option is missing
+    StopOptions stop;
     std::optional<HostOptions> host; ///< Set if the program is registered as a host
     bool elects = false; ///< Whether the host takes part in the election of a master
     std::string roleFile; ///< Empty if there is none

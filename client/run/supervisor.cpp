@@ -22,7 +22,11 @@ using namespace std::chrono_literals;
 Supervisor::Supervisor(Nodes nodes, RunOptions options)
     : Runner(std::move(nodes), std::move(options))
     , m_tree(
-          m_loop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); })
+          m_loop, m_options.stop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); },
+          [this](std::string remark) {
+              if (m_registration)
+                  m_registration->setRemark(std::move(remark));
+          })
     , m_changeSignal(m_loop, m_tree, m_options.signal, "configuration", [this] { processLoad(); })
     , m_roleSignal(m_loop, m_tree, m_options.roleSignal, "role", [] {})
     , m_drain(m_loop, [this] { m_tree.terminate(); })
@@ -61,8 +65,9 @@ void Supervisor::handleSignal(const signalfd_siginfo &info)
         collectCommands();
         return;
     }
-    // SIGXFSZ comes from this process. A script with `trap 'kill 0' EXIT` returns the SIGTERM that it has received.
-    if (sender == getpid() || (signal == SIGTERM && m_tree.isBeingTerminated(sender)))
+    // SIGXFSZ comes from this process. A script with `trap 'kill 0' EXIT` returns the signal that it has received.
+    const bool isStopSignal = signal == SIGTERM || signal == m_options.stop.signal.number;
+    if (sender == getpid() || (isStopSignal && m_tree.isBeingTerminated(sender)))
         return;
     const bool isHangUp
         = signal == SIGHUP && (m_controller.program() == Program::Waiting || info.ssi_code == SI_KERNEL);
@@ -220,7 +225,7 @@ void Supervisor::restartProgram()
     m_keepsHost = expiryAndDrain.has_value();
     const Clock::duration delay = expiryAndDrain.value_or(toDuration(m_options.drain));
     m_controller.restart(Clock::now());
-    m_tree.killAfter(delay + ProcessTree::maxStopTime);
+    m_tree.applyDefaultTimeout(delay);
     removeHost([this, delay] { m_drain.start(delay); });
 }
 
@@ -231,7 +236,7 @@ void Supervisor::signalRole()
     m_applications.restoreEditedFiles();
     if (m_controller.isRunning())
         m_roleSignal.send();
-    else // Without a handler, the signal would end the program before its SIGTERM.
+    else // Without a handler, the signal would end the program before its stop signal.
         std::ignore = m_tree.sendToHandlers(m_options.roleSignal);
 }
 

@@ -22,6 +22,13 @@ std::string doubtIn(const JsonMembers &report)
     return found == report.end() ? std::string() : found->second.text;
 }
 
+std::string withRemark(const std::string &reason, const std::string &remark)
+{
+    constexpr std::size_t maxSize = 300; // Nodes refuse a longer reason.
+    const std::string text = reason + (reason.ends_with('.') ? " " : ". ") + remark;
+    return remark.empty() || text.size() > maxSize ? reason : text;
+}
+
 } // namespace
 
 ConfigValue conditionsAttribute(const Conditions &conditions)
@@ -60,7 +67,7 @@ void HealthReporter::update(JsonMembers attributes)
                {"ttl", jsonNumber(std::chrono::ceil<std::chrono::seconds>(9 * m_interval).count())}};
     const bool isFailure = report->state == InstanceState::Unhealthy;
     // Compat(0.4.0): These nodes take each report with `detail` for a failure, and refuse the others.
-    attributes[isFailure ? "detail" : "reason"] = jsonString(report->reason);
+    attributes[isFailure ? "detail" : "reason"] = jsonString(withRemark(report->reason, m_remark));
     if (!isFailure)
         attributes[host_attribute::state]
             = jsonString(std::string(instanceStateNames.at(static_cast<std::size_t>(report->state))));
@@ -74,6 +81,13 @@ void HealthReporter::update(JsonMembers attributes)
         schedule(std::max(report->dueAt, Clock::now()));
     else if (!m_rule.hasEnded())
         schedule(std::max(report->dueAt, m_sentAt + (isFailure ? 3 * m_interval : 2s))); // Each error may differ.
+}
+
+bool HealthReporter::setRemark(std::string remark)
+{
+    const bool differs = remark != m_remark;
+    m_remark = std::move(remark);
+    return differs;
 }
 
 void HealthReporter::schedule(Clock::time_point time)

@@ -28,6 +28,8 @@ public:
 
     /// Call it after each event of the rule. attributes: what the host would say about the instance.
     void update(JsonMembers attributes);
+    /// Sets a sentence that update() appends to the reason. Returns whether it differs from the last one.
+    bool setRemark(std::string remark);
     /// Sends the report again, because it counts only if it is newer than the last heartbeat.
     void repeat() { schedule(Clock::now()); }
     /// The process is about to exit. Handles events until the last request has ended, for a second at most.
@@ -49,6 +51,7 @@ private:
     std::string m_path;
     Clock::duration m_interval;
     const ReportRule &m_rule;
+    std::string m_remark;
     JsonMembers m_report; ///< Empty while there is nothing to report
     bool m_isPending = false; ///< m_report has not been sent yet.
     bool m_needsDeletion = false;

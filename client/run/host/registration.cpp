@@ -230,6 +230,14 @@ void Registration::stopUnasked(std::string reason)
     updateReport();
 }
 
+void Registration::setRemark(std::string remark)
+{
+    if (!m_health.setRemark(std::move(remark)))
+        return;
+    updateReport();
+    m_health.repeat(); // Otherwise the report of a stop is final.
+}
+
 void Registration::updateReport()
 {
     JsonMembers attributes = instanceAttributes();
@@ -267,6 +275,7 @@ void Registration::processCheck(const std::optional<HealthCheck::Fault> &failure
     if (isHealthy) {
         m_isLeftToExpire = false;
         m_state.checkPassed(Clock::now());
+        m_health.setRemark({});
         sendHeartbeat();
     } else {
         m_state.checkFailed(failure->detail, Clock::now());

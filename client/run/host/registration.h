@@ -98,6 +98,8 @@ public:
     /// reason: a fixed sentence. See ReportRule::enter().
     void enter(InstanceState state, std::string reason);
     void stopUnasked(std::string reason); ///< See ReportRule::stopUnasked().
+    /// Adds a sentence to the reasons of all reports, until the next health check passes. It may be empty.
+    void setRemark(std::string remark);
 
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
     void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }

@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <memory>
 #include <set>
+#include <sstream>
 #include <utility>
 
 namespace nesoi::client
@@ -46,6 +47,7 @@ private:
     void checkVerifyCommand(const RunOptions::Application &output);
     void checkCommand(const std::string &role, const std::vector<std::string> &words, const std::string &effect);
     void checkHost(const HostOptions &host);
+    void printStopOptions() const;
     [[nodiscard]] const char *reloadEffect() const;
     void fail(const std::string &problem, ExitCode exitCode = Failure);
 
@@ -68,6 +70,7 @@ int DryRun::exec()
         checkTemplate(rendering);
     checkCommand(m_options.reloadOption(), m_options.reloadCommand, reloadEffect());
     checkCommand("Program", m_options.command, "would be started");
+    printStopOptions();
     if (m_options.host)
         checkHost(*m_options.host);
     const std::size_t count = m_problems.size();
@@ -243,6 +246,18 @@ void DryRun::checkHost(const HostOptions &host)
                             "--elect needs read permission on all of /srv/" + host.service);
     if (const std::string role = "standby\n"; !m_options.roleFile.empty())
         checkFile(m_options.roleFile, &role, "the role", false);
+}
+
+void DryRun::printStopOptions() const
+{
+    const auto &[signal, timeout] = m_options.stop;
+    if (signal.number == SIGTERM && timeout <= 0)
+        return;
+    std::ostringstream line;
+    line << "The program would be stopped with SIG" << signal.name;
+    if (timeout > 0)
+        line << ", and killed if it still runs " << timeout << " s later";
+    printLines({line.str() + '.'});
 }
 
 const char *DryRun::reloadEffect() const

@@ -82,6 +82,20 @@ std::optional<Error> readReloadCommand(RunArguments &arguments)
     return std::nullopt;
 }
 
+std::optional<Error> readStopSignal(RunArguments &arguments)
+{
+    if (!arguments.stopSignal)
+        return std::nullopt;
+    const std::string &text = *arguments.stopSignal;
+    const std::string name = text.starts_with("SIG") ? text.substr(3) : text;
+    const auto *const signal = std::ranges::find(stopSignals, std::string_view(name), &NamedSignal::name);
+    if (signal == stopSignals.end())
+        return Error{"--stop-signal must be TERM, INT, QUIT, HUP, USR1, USR2 or WINCH, not \"" + text + "\"."
+                     + (name == "KILL" ? " To kill the program sooner, use --stop-timeout." : "")};
+    arguments.run.stop.signal = *signal;
+    return std::nullopt;
+}
+
 std::optional<Error> checkWithoutProgram(const RunArguments &arguments, bool hasDashes)
 {
     const std::string advice = "Name the program after \"--\": nesoi run [OPTION]... -- PROGRAM [ARGUMENT]...";
@@ -91,6 +105,10 @@ std::optional<Error> checkWithoutProgram(const RunArguments &arguments, bool has
         return Error{std::string(arguments.run.elects ? "--elect" : "--env") + " needs a program. " + advice};
     if (!arguments.onChange.empty())
         return Error{"--on-change needs a program after \"--\". Without one, use --reload or --restart."};
+    if (arguments.stopSignal || arguments.run.stop.timeout > 0)
+        return Error{std::string(arguments.stopSignal ? "--stop-signal" : "--stop-timeout")
+                     + " needs a program after \"--\". For a service of systemd, set "
+                     + (arguments.stopSignal ? "KillSignal=" : "TimeoutStopSec=") + " in its unit."};
     std::set<std::string> files;
     for (const std::string &text : arguments.applications) {
         if (isName(text))
@@ -398,6 +416,8 @@ std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<s
     std::optional<Error> problem = command.empty() ? checkWithoutProgram(arguments, hasDashes) : std::nullopt;
     if (!problem)
         problem = readOnChange(arguments.onChange, arguments.run);
+    if (!problem)
+        problem = readStopSignal(arguments);
     if (!problem)
         problem = readTemplates(arguments.templates, arguments.labels, arguments.run);
     if (!problem)

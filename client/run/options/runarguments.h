@@ -27,6 +27,7 @@ struct RunArguments {
     std::optional<std::string> reloadCommand;
     std::optional<std::string> restartCommand;
     std::string onRole;
+    std::optional<std::string> stopSignal;
     std::string service; ///< "SERVICE" or "SERVICE/HOST"
     std::vector<std::string> endpoints; ///< "NAME=URI"
     std::vector<std::string> attributes; ///< "KEY=VALUE"
