@@ -25,7 +25,7 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
           m_loop, m_options.stop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); },
           [this](std::string remark) {
               if (m_registration)
-                  m_registration->setRemark(std::move(remark));
+                  m_registration->describeStop(std::move(remark));
           })
     , m_changeSignal(m_loop, m_tree, m_options.signal, "configuration", [this] { processLoad(); })
     , m_roleSignal(m_loop, m_tree, m_options.roleSignal, "role", [] {})

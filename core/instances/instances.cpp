@@ -52,6 +52,13 @@ QString explainTurn(const Record &host)
     return {};
 }
 
+/// Returns a sentence if the program of a live host had to be killed before its last start.
+QString explainKill(const Record &host)
+{
+    const ConfigValue sentence = parseJsonOrNull(asStd(topLevelMember(host.body(), "nesoi_killed")));
+    return sentence.type == ConfigValue::Type::String ? shortenDetail("Last restart: " + sentence.text) : QString();
+}
+
 /// Returns the hosts of a subject, or their health reports. Some may only mention an application.
 std::vector<RecordPointer> recordsOfInstances(const Store &store, const ResourcePath &subject, ResourceKind kind)
 {
@@ -133,7 +140,10 @@ QString Instance::reason() const
                                                       QLatin1StringView(tokenRefusal));
     if (state == InstanceState::Silent)
         return u"Its heartbeats have stopped."_s;
-    return state == InstanceState::Disabled ? u"It was taken out of service."_s : explainTurn(*host);
+    if (state == InstanceState::Disabled)
+        return u"It was taken out of service."_s;
+    const QString turn = explainTurn(*host);
+    return turn.isEmpty() ? explainKill(*host) : turn;
 }
 
 Instance::Conditions Instance::conditions() const

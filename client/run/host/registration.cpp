@@ -230,8 +230,9 @@ void Registration::stopUnasked(std::string reason)
     updateReport();
 }
 
-void Registration::setRemark(std::string remark)
+void Registration::describeStop(std::string remark)
 {
+    m_lastStop = remark;
     if (!m_health.setRemark(std::move(remark)))
         return;
     updateReport();
@@ -623,6 +624,8 @@ std::string Registration::document() const
     own.merge(instanceAttributes());
     if (m_isTrial) // If a candidate gets this process killed, the next one may register before the host expires.
         own[host_attribute::trial] = jsonString(m_trialId);
+    if (!m_lastStop.empty()) // A stop that has ended leaves a sentence only if it needed a kill.
+        own["nesoi_killed"] = jsonString(m_lastStop);
     own[host_attribute::secretSupport] = jsonNumber(1);
     own[host_attribute::encodingSupport] = jsonNumber(1);
     const auto addUnlessSetByUser = [&](const char *name, const ConfigValue &value) {

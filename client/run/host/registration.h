@@ -98,8 +98,9 @@ public:
     /// reason: a fixed sentence. See ReportRule::enter().
     void enter(InstanceState state, std::string reason);
     void stopUnasked(std::string reason); ///< See ReportRule::stopUnasked().
-    /// Adds a sentence to the reasons of all reports, until the next health check passes. It may be empty.
-    void setRemark(std::string remark);
+    /// Adds a sentence about the program's stop to the reasons of all reports, until a health check passes. The host
+    /// then has it in the attribute `nesoi_killed`. It may be empty.
+    void describeStop(std::string remark);
 
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
     void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }
@@ -162,6 +163,7 @@ private:
     bool m_isTrial = false;
     std::string m_trialId;
     HostNotes m_notes;
+    std::string m_lastStop; ///< See describeStop().
     std::optional<HeartbeatObserver> m_observer;
     CheckObserver m_checkObserver;
     std::function<void(bool)> m_ownerObserver;
