@@ -7678,6 +7678,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Check the disk and the permissions on that host, and roll the change out again.</source>
         <translation>Prüfen Sie den Datenträger und die Berechtigungen auf diesem Host, und rollen Sie die Änderung erneut aus.</translation>
     </message>
+    <message>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
+        <translation>Das nächste Neuladen oder der nächste Neustart verwirft die Bearbeitung. Speichern Sie sie deshalb vorher in Nesoi. Wenn das Programm seine Datei selbst umschreibt, verwenden Sie --keep-edits.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

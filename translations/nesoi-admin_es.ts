@@ -7678,6 +7678,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Check the disk and the permissions on that host, and roll the change out again.</source>
         <translation>Compruebe el disco y los permisos de ese host, y vuelva a desplegar el cambio.</translation>
     </message>
+    <message>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
+        <translation>La próxima recarga o el próximo reinicio descarta la edición, así que guárdela antes en Nesoi. Si el programa reescribe su propio archivo, use --keep-edits.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7678,6 +7678,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Check the disk and the permissions on that host, and roll the change out again.</source>
         <translation>Vérifiez le disque et les autorisations sur cet hôte, puis redéployez la modification.</translation>
     </message>
+    <message>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
+        <translation>Le prochain rechargement ou redémarrage annule la modification. Enregistrez-la donc d’abord dans Nesoi. Si le programme réécrit son propre fichier, utilisez --keep-edits.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7574,6 +7574,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Check the disk and the permissions on that host, and roll the change out again.</source>
         <translation>そのホストのディスクと権限を確認して、もう一度ロールアウトしてください。</translation>
     </message>
+    <message>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
+        <translation>次の再読み込みまたは再起動で編集内容は破棄されるため、先に Nesoi に保存してください。プログラムが自身のファイルを書き換える場合は、--keep-edits を使用してください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7678,6 +7678,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Check the disk and the permissions on that host, and roll the change out again.</source>
         <translation>Kontrollera disken och behörigheterna på den värden och rulla ut ändringen igen.</translation>
     </message>
+    <message>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
+        <translation>Nästa omladdning eller omstart tar bort redigeringen, så spara den i Nesoi först. Om programmet skriver om sin egen fil, använd --keep-edits.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

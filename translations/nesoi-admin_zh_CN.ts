@@ -7574,6 +7574,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Check the disk and the permissions on that host, and roll the change out again.</source>
         <translation>请检查该主机上的磁盘和权限，然后重新发布此更改。</translation>
     </message>
+    <message>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
+        <translation>下次重新加载或重启会丢弃此编辑，请先将其保存到 Nesoi。如果程序会改写自己的文件，请使用 --keep-edits。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -137,7 +137,9 @@ StatusTexts::Description StatusTexts::describeType(StatusType type, const QJsonO
     case TemplateFailing:
         return counted(tr("Instances that cannot render a template: %1."), seeLogs);
     case FileEdited:
-        return counted(tr("Instances whose file was edited or deleted outside of Nesoi: %1."), seeLogs);
+        return counted(tr("Instances whose file was edited or deleted outside of Nesoi: %1."),
+                       tr("The next reload or restart discards the edit, so store it in Nesoi first. If the program "
+                          "rewrites its own file, use --keep-edits."));
     case HealthFlapping:
         return counted(tr("Instances whose health keeps changing: %1."), seeLogs);
     case InstancesWaiting:
