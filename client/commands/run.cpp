@@ -28,6 +28,8 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
          {Completion::Kind::Files}},
         {"--in-place", &arguments.writesInPlace,
          "Overwrites files instead of replacing them, for a\ncontainer that mounts a file without its folder"},
+        {"--keep-edits", &arguments.run.keepsEdits,
+         "Keeps an edited file until its stored version changes,\nfor a program that rewrites its own file"},
         {"--env PREFIX_", &arguments.run.environmentPrefix,
          "Also passes strings, numbers and booleans of the\nconfiguration as variables, such as PREFIX_COLOR.\nWith "
          "\"\", they have no prefix"},

@@ -267,15 +267,20 @@ std::optional<Configuration> readLastFile(const std::string &file)
     const std::optional<ConfigFormat> recorded = recordedFormat(file);
     if (!bytes || (bytes->empty() && !recorded)) // Users create an empty file to set its permissions.
         return std::nullopt;
-    const std::string text = decodeText(*bytes).text;
-    const ConfigFormat format = recorded ? *recorded : formatOfLocalFile(file, text);
+    const ConfigFormat format = recorded ? *recorded : formatOfLocalFile(file, decodeText(*bytes).text);
+    std::optional<Configuration> configuration = parseLastFile(*bytes, format);
+    if (configuration && !recorded && format != ConfigFormat::Json)
+        configuration->warning = "The format of " + file + " is guessed: " + std::string(formatName(format)) + '.';
+    return configuration;
+}
+
+std::optional<Configuration> parseLastFile(const std::string &bytes, ConfigFormat format)
+{
+    const std::string text = decodeText(bytes).text;
     Result<ParsedSource, SyntaxError> source = parseSource(format, text);
     if (!source)
         return std::nullopt;
-    Configuration configuration{.bytes = *bytes, .format = format, .values = std::move(source->values)};
-    if (!recorded && format != ConfigFormat::Json)
-        configuration.warning = "The format of " + file + " is guessed: " + std::string(formatName(format)) + '.';
-    return configuration;
+    return Configuration{.bytes = bytes, .format = format, .values = std::move(source->values)};
 }
 
 bool keepGoodFile(const std::string &file, const Configuration &good)

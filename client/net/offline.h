@@ -92,6 +92,9 @@ std::string recordedPosition(const std::string &file);
 /// format is guessed, and the result has a warning.
 std::optional<Configuration> readLastFile(const std::string &file);
 
+/// Returns the configuration in the bytes of such a file, unless they are damaged.
+std::optional<Configuration> parseLastFile(const std::string &bytes, ConfigFormat format);
+
 /// Keeps the good version of a regular file before that gets a candidate: in a hidden file beside it, or else in the
 /// cache. While this copy exists, the file is not to be trusted. Returns false if it cannot be written.
 [[nodiscard]] bool keepGoodFile(const std::string &file, const Configuration &good);

@@ -36,6 +36,7 @@ struct RunOptions {
     std::vector<Application> applications; ///< Including those of the templates
     std::vector<Rendering> renderings;
     Overwrite overwrite = Overwrite::IfIrreplaceable; ///< Always with --in-place
+    bool keepsEdits = false; ///< An edited file stays until it gets new content.
     Instance instance;
     std::optional<std::string> environmentPrefix; ///< Set if the program gets environment variables
     OnChange onChange = OnChange::Nothing;

@@ -14,7 +14,8 @@ namespace nesoi::client
 DeliveredFile::DeliveredFile(EventLoop &loop, std::string path, const RunOptions &options)
     : m_path(std::move(path))
     , m_options(options)
-    , m_file(loop, m_path, options.overwrite)
+    , m_file(loop, m_path, options.overwrite, options.keepsEdits)
+    , m_edits(m_path)
 {
 }
 
@@ -29,12 +30,55 @@ void DeliveredFile::start()
         putBack();
         m_file.expect(before);
     }
+    if (m_options.keepsEdits)
+        recallBase();
+    else
+        m_edits.remove();
     m_owesReload = m_options.reloads() && reloadMarkOf(m_path).read();
     if (m_options.reloads())
         m_loaded = m_original = content();
     m_hasLeftover = readGoodFile(m_path).has_value();
     if (m_options.hasProgram())
         dropLeftover();
+}
+
+void DeliveredFile::recallBase()
+{
+    m_edits.load();
+    const std::optional<EditMemory::Base> &base = m_edits.base();
+    if (!base || m_placement || !m_file.readEdit())
+        return;
+    m_file.assumeWritten(base->bytes);
+    m_format = base->format;
+    m_position = base->position;
+    recordVersion(); // A program that replaces the file drops its extended attributes.
+}
+
+void DeliveredFile::noteBase(const Configuration &content, const std::string &position)
+{
+    if (m_options.keepsEdits && isRegular() && m_file.expected() == content.bytes)
+        m_edits.setBase({content.bytes, content.format, content.version, position});
+}
+
+/// Returns what the file has apart from a placement, if that is an edit which --keep-edits keeps.
+std::optional<std::string> DeliveredFile::keptEdit()
+{
+    const std::optional<EditMemory::Base> &base = m_edits.base();
+    if (!base || (!m_placement && !m_file.compare()) || m_file.expected() != base->bytes)
+        return std::nullopt;
+    std::optional<std::string> edit = m_placement ? m_placement->before : m_file.readEdit();
+    return edit != base->bytes && edit != "" ? std::move(edit) : std::nullopt;
+}
+
+/// A program that saves its settings before it exits would replace the new version with the old values.
+void DeliveredFile::undoEditOfStoppingProgram()
+{
+    if (!m_bytesForRestart || !m_edits.base() || m_placement || m_file.read() == m_bytesForRestart)
+        return;
+    const std::optional<Error> problem = writeSafely(*m_bytesForRestart, Overwrite::AlsoIfDiskIsFull);
+    log(problem ? problem->text : m_path + " is restored, because it was edited before the program could load it.");
+    m_file.assumeWritten(m_edits.base()->bytes);
+    recordVersion();
 }
 
 void DeliveredFile::dropLeftover()
@@ -55,7 +99,7 @@ std::optional<Error> DeliveredFile::write(const Configuration &content, bool isN
 {
     if (m_path.empty())
         return std::nullopt;
-    if (std::optional<Error> problem = isNeeded ? writeGood(content.bytes, overwrite) : std::nullopt)
+    if (std::optional<Error> problem = isNeeded ? writeGood(content, overwrite) : std::nullopt)
         return problem;
     if (isStream())
         return std::nullopt;
@@ -63,6 +107,7 @@ std::optional<Error> DeliveredFile::write(const Configuration &content, bool isN
     if (!position.empty())
         m_position = position;
     recordVersion();
+    noteBase(content, m_position);
     removeGoodFile(m_path);
     return std::nullopt;
 }
@@ -78,11 +123,13 @@ void DeliveredFile::recordVersion() const
 
 bool DeliveredFile::isEdited()
 {
-    return m_placement ? m_placement->before != m_file.expected() : m_file.compare();
+    const bool differs = m_placement ? m_placement->before != m_file.expected() : m_file.compare();
+    return differs && !keptEdit();
 }
 
 void DeliveredFile::restoreIfEdited()
 {
+    undoEditOfStoppingProgram();
     if (m_placement || !isEdited())
         return;
     const std::optional<Error> problem = writeSafely(*content(), Overwrite::AlsoIfDiskIsFull);
@@ -92,44 +139,80 @@ void DeliveredFile::restoreIfEdited()
 }
 
 /// The candidate may have filled the disk. Then only the copy of the good version has the space for that version.
-std::optional<Error> DeliveredFile::writeGood(const std::string &bytes, Overwrite overwrite)
+std::optional<Error> DeliveredFile::writeGood(const Configuration &content, Overwrite overwrite)
 {
-    std::optional<Error> problem = replace(bytes, overwrite);
+    std::optional<Error> problem = replace(content, overwrite);
     const std::optional<Configuration> good = problem && !isStream() ? readGoodFile(m_path) : std::nullopt;
     if (!good)
         return problem;
     removeGoodFile(m_path);
-    problem = replace(bytes, overwrite);
+    problem = replace(content, overwrite);
     if (problem)
         std::ignore = keepGoodFile(m_path, *good);
     return problem;
 }
 
-std::optional<Error> DeliveredFile::writeCandidate(const std::string &bytes, const Configuration &good, bool isNeeded)
+std::optional<Error> DeliveredFile::writeCandidate(const Configuration &content, const Configuration &good,
+                                                   bool isNeeded)
 {
     if (m_path.empty() || !isNeeded)
         return std::nullopt;
     if (!isStream() && !keepGoodFile(m_path, good))
         return copyProblem("rollout");
-    return replace(bytes, Overwrite::IfIrreplaceable);
+    return replace(content, Overwrite::IfIrreplaceable);
 }
 
-/// Writes the bytes, and ends a placement.
-std::optional<Error> DeliveredFile::replace(const std::string &bytes, Overwrite overwrite)
+/// Writes the bytes unless the file keeps an edit of them, and ends a placement.
+std::optional<Error> DeliveredFile::replace(const Configuration &next, Overwrite overwrite)
 {
     m_hasLeftover = false;
+    undoEditOfStoppingProgram();
+    if (m_options.keepsEdits && m_edits.isNew() && isRegular() && wouldKeepEdit(m_path, next.bytes)) {
+        putBack();
+        if (m_file.readEdit()) { // It is from before the first run with --keep-edits.
+            m_file.assumeWritten(next.bytes);
+            noteBase(next, {});
+        }
+    }
+    if (m_file.expected() == next.bytes && keptEdit()) {
+        putBack();
+        return std::nullopt;
+    }
     if (!m_placement && !m_file.expected() && isRegular()) // The file may have been created since the start.
         m_file.adopt();
     std::optional<std::string> before = content();
-    const bool isThere = !m_options.hasProgram() && before == bytes && !isEdited();
+    const bool isThere = !m_options.hasProgram() && before == next.bytes && !isEdited();
     if (!isThere && m_options.reloads() && !std::exchange(m_owesReload, true) && isRegular()) {
         m_loaded = std::move(before);
         std::ignore = reloadMarkOf(m_path).write({});
     }
-    std::optional<Error> problem = writeSafely(bytes, overwrite);
+    std::optional<Error> problem
+        = m_options.keepsEdits && isRegular() ? changeBase(next, overwrite) : writeSafely(next.bytes, overwrite);
     if (!problem && std::exchange(m_placement, std::nullopt))
         placementFile().remove();
     return problem;
+}
+
+/// Sets the present edit aside, and writes the new bytes. If the file returns to a version, it gets its edit back.
+std::optional<Error> DeliveredFile::changeBase(const Configuration &next, Overwrite overwrite)
+{
+    const std::optional<EditMemory::Base> base = m_edits.base();
+    const std::optional<std::string> before = m_file.read();
+    const std::optional<std::string> edit = m_edits.earlierEditOf(next);
+    m_edits.leaveBase(keptEdit(), next.version);
+    if (std::optional<Error> problem = writeSafely(edit.value_or(next.bytes), overwrite)) {
+        if (base && m_file.read() == before) // Otherwise a part of the file is overwritten, which is no edit.
+            m_edits.setBase(*base);
+        return problem;
+    }
+    if (edit) {
+        log(m_path + " gets back the edit that it had with this version.");
+        m_file.assumeWritten(next.bytes);
+    }
+    noteBase(next, m_position);
+    if (m_options.onChange == RunOptions::OnChange::Restart)
+        m_bytesForRestart = edit.value_or(next.bytes);
+    return std::nullopt;
 }
 
 /// With --in-place, a kill could leave a mix of two versions. The copy of a placement lets the next start finish the
@@ -155,6 +238,7 @@ std::optional<std::string> DeliveredFile::content() const
 void DeliveredFile::confirmLoad()
 {
     m_loaded.reset();
+    m_bytesForRestart.reset();
     if (std::exchange(m_owesReload, false) && isRegular())
         reloadMarkOf(m_path).remove();
 }
@@ -165,14 +249,17 @@ std::optional<Error> DeliveredFile::writeBack(const std::optional<std::string> &
         return std::nullopt;
     std::optional<Error> problem
         = write({bytes.value_or(""), ConfigFormat::Text}, true, {}, Overwrite::AlsoIfDiskIsFull);
-    if (!bytes)
+    if (!bytes) {
+        m_edits.leaveBase(std::nullopt, {});
         m_file.write(std::nullopt, Overwrite::IfIrreplaceable);
+    }
     return problem;
 }
 
 bool DeliveredFile::restoreGoodFile()
 {
     putBack();
+    undoEditOfStoppingProgram();
     const std::optional<Configuration> good = isRegular() ? readGoodFile(m_path) : std::nullopt;
     if (!good)
         return false;
@@ -247,6 +334,8 @@ std::optional<Configuration> DeliveredFile::readLast()
 {
     if (!isRegular() || m_placement || readGoodFile(m_path))
         return std::nullopt;
+    if (keptEdit()) // Otherwise the stored version would count as a change when a node responds.
+        return parseLastFile(m_edits.base()->bytes, m_edits.base()->format);
     m_file.adopt();
     std::optional<Configuration> last = readLastFile(m_path);
     if (last && last->warning.empty())
@@ -258,6 +347,17 @@ Error DeliveredFile::copyProblem(const std::string &occasion) const
 {
     return {"No copy of " + m_path + " can be kept during the " + occasion
             + ". Make its folder writable, or set XDG_CACHE_HOME to a folder of this user with free space."};
+}
+
+bool wouldKeepEdit(const std::string &path, const std::string &bytes)
+{
+    if (readRegularFile(path).value_or("").empty())
+        return false;
+    EditMemory memory(path);
+    memory.load();
+    if (memory.isNew())
+        return WatchedFile::wasLastWritten(path, bytes);
+    return memory.base() && memory.base()->bytes == bytes;
 }
 
 void warnOfPublicSecret(const std::string &path)

@@ -5,6 +5,7 @@
 
 #include "base/configuration.h"
 #include "net/offline.h"
+#include "run/files/editmemory.h"
 #include "run/files/watchedfile.h"
 #include "run/run.h"
 
@@ -18,6 +19,8 @@ namespace nesoi::client
 ///
 /// While it has a candidate, or bytes that are placed for a verification, a SideFile has what it must return to. So the
 /// next start can repair it if this process is killed. Another one exists while the file waits for a reload command.
+///
+/// With --keep-edits, an edit stands in for the bytes that were written. Callers see only those bytes.
 class DeliveredFile
 {
 public:
@@ -37,7 +40,7 @@ public:
     std::optional<Error> write(const Configuration &content, bool isNeeded, const std::string &position = {},
                                Overwrite overwrite = Overwrite::IfIrreplaceable);
     /// Like write(), but keeps the good version first.
-    std::optional<Error> writeCandidate(const std::string &bytes, const Configuration &good, bool isNeeded);
+    std::optional<Error> writeCandidate(const Configuration &content, const Configuration &good, bool isNeeded);
     /// Returns whether the last write to the file has failed because of a full disk or a quota.
     [[nodiscard]] bool isOutOfSpace() const { return m_file.isOutOfSpace(); }
     /// Returns whether the program may start although that write has failed. Other causes need a correction.
@@ -50,7 +53,8 @@ public:
     /// The candidate has become the good version.
     void keepCandidate() const;
 
-    /// Returns whether something else has edited or deleted the file. A verification must then place() its content.
+    /// Returns whether something else has edited or deleted the file, unless --keep-edits keeps that edit. A
+    /// verification must then place() its content.
     [[nodiscard]] bool isEdited();
     /// Undoes that, unless bytes are placed. Call it before the program is made to read its files. Logs a failure.
     void restoreIfEdited();
@@ -61,7 +65,7 @@ public:
 
     /// Returns whether the file has changed since the last confirmLoad(), even in an earlier run.
     [[nodiscard]] bool owesReload() const { return m_owesReload; }
-    /// The reload command has succeeded.
+    /// The program has loaded the file.
     void confirmLoad();
     /// Return what the file had at that time, and at the start. They return nothing if it was missing.
     [[nodiscard]] std::optional<std::string> loaded() const { return m_owesReload ? m_loaded : content(); }
@@ -88,8 +92,13 @@ private:
         std::optional<std::string> before{}; ///< Nothing if the file did not exist
     };
 
-    [[nodiscard]] std::optional<Error> writeGood(const std::string &bytes, Overwrite overwrite);
-    [[nodiscard]] std::optional<Error> replace(const std::string &bytes, Overwrite overwrite);
+    [[nodiscard]] std::optional<Error> writeGood(const Configuration &content, Overwrite overwrite);
+    [[nodiscard]] std::optional<Error> replace(const Configuration &next, Overwrite overwrite);
+    void recallBase();
+    void undoEditOfStoppingProgram();
+    void noteBase(const Configuration &content, const std::string &position);
+    [[nodiscard]] std::optional<std::string> keptEdit();
+    [[nodiscard]] std::optional<Error> changeBase(const Configuration &next, Overwrite overwrite);
     [[nodiscard]] std::optional<std::string> content() const;
     [[nodiscard]] std::optional<Error> writeSafely(const std::string &bytes, Overwrite overwrite);
     void recordVersion() const;
@@ -100,6 +109,9 @@ private:
     std::string m_path;
     const RunOptions &m_options;
     WatchedFile m_file;
+    EditMemory m_edits; ///< Has no base without --keep-edits
+    /// With --keep-edits, what the file must have when the pending restart of the program ends
+    std::optional<std::string> m_bytesForRestart;
     std::optional<ConfigFormat> m_format; ///< Of the last write(), for a file that is restored
     std::string m_position; ///< Likewise
     std::optional<Placement> m_placement;
@@ -116,6 +128,9 @@ inline SideFile reloadMarkOf(const std::string &path)
 {
     return {path, "reload"};
 }
+
+/// Returns whether a start with --keep-edits would leave a file as it is, although it does not have these bytes.
+bool wouldKeepEdit(const std::string &path, const std::string &bytes);
 
 void warnOfPublicSecret(const std::string &path);
 

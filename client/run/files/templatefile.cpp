@@ -158,17 +158,19 @@ void TemplateFile::keepHosts() const
 
 std::optional<Error> TemplateFile::apply(bool isStart)
 {
-    const auto asText = [](const std::string &bytes) { return Configuration{bytes, ConfigFormat::Text}; };
+    Configuration content{m_chosen->bytes, ConfigFormat::Text};
+    for (const auto &[name, offer] : m_chosen->offers)
+        content.version += offer->version();
     const bool isNeeded = m_file.needsWrite(isStart, hasChanged());
     if (std::ranges::any_of(m_chosen->offers, [](const auto &one) { return !one.second->configuration.pins.empty(); }))
         m_file.warnIfPublic();
     std::optional<Error> problem;
     if (m_chosen->goodBytes)
-        problem = m_file.writeCandidate(m_chosen->bytes, asText(*m_chosen->goodBytes), isNeeded);
+        problem = m_file.writeCandidate(content, {*m_chosen->goodBytes, ConfigFormat::Text}, isNeeded);
     else if (isOriginal() || m_heldBytes)
         problem = m_file.writeBack(m_heldBytes ? m_file.loaded() : m_file.original(), isNeeded);
     else if (m_chosen->hosts)
-        problem = m_file.write(asText(m_chosen->bytes), isNeeded, {},
+        problem = m_file.write(content, isNeeded, {},
                                isReturning() ? Overwrite::AlsoIfDiskIsFull : Overwrite::IfIrreplaceable);
     if (m_current && m_current->offers != m_chosen->offers)
         m_mayHoldBack = false;

@@ -64,8 +64,9 @@ void markAsWritten(const std::string &path)
 
 } // namespace
 
-WatchedFile::WatchedFile(EventLoop &loop, const std::string &path, Overwrite overwrite)
+WatchedFile::WatchedFile(EventLoop &loop, const std::string &path, Overwrite overwrite, bool expectsEdits)
     : m_path(path)
+    , m_expectsEdits(expectsEdits)
     , m_writer(loop, path, overwrite)
     , m_recordEntry(cacheEntryOf(WriteTarget::of(path).path, "written"))
     , m_copy(path, "edited")
@@ -101,6 +102,14 @@ void WatchedFile::expect(Content content)
     m_expected = std::move(content);
 }
 
+void WatchedFile::assumeWritten(const std::string &bytes)
+{
+    expect(bytes);
+    m_record.written = m_expectedSum;
+    saveRecord();
+    compare();
+}
+
 bool WatchedFile::compare()
 {
     if (m_path.empty() || isStream())
@@ -128,13 +137,30 @@ bool WatchedFile::compare()
     } else if (m_found != m_logged) {
         m_logged = m_found;
         m_kept.clear();
-        const char *event = isDisplaced() ? " was replaced" : status.stx_mode == 0 ? " was deleted" : " was edited";
-        log("Warning: " + m_path + event + " outside nesoi."
-            + (differs ? " It is restored before the next start or reload that nesoi causes." : ""));
-        if (differs && m_writer.writesInPlace() && inodeOf(status) != inodeOf(m_target))
-            log("Restart the containers that mount " + m_path + ", because they no longer see its changes.");
+        m_isLoggedEditExpected = m_expectsEdits && readEdit();
+        logEdit(status, differs);
     }
     return differs;
+}
+
+void WatchedFile::logEdit(const Status &status, bool differs)
+{
+    if (m_isLoggedEditExpected) {
+        log(m_path + " has an edit, which stays until the stored version changes.");
+    } else {
+        const bool isEdit = !isDisplaced() && status.stx_mode != 0;
+        const char *event = isEdit ? " was edited" : isDisplaced() ? " was replaced" : " was deleted";
+        std::string text = "Warning: " + m_path + event + " outside nesoi.";
+        if (differs)
+            text += " It is restored before the next start or reload that nesoi causes, and when nesoi is restarted.";
+        if (differs && isEdit && !m_expectsEdits)
+            text += " To keep the edit, store it in Nesoi.";
+        if (isEdit && !m_expectsEdits)
+            text += " If the program rewrites its own file, use --keep-edits.";
+        log(text);
+    }
+    if (differs && m_writer.writesInPlace() && inodeOf(status) != inodeOf(m_target))
+        log("Restart the containers that mount " + m_path + ", because they no longer see its changes.");
 }
 
 bool WatchedFile::isDisplaced() const
@@ -162,6 +188,12 @@ WatchedFile::Content WatchedFile::read() const
     }
     close(file);
     return content;
+}
+
+WatchedFile::Content WatchedFile::readEdit() const
+{
+    Content content = read();
+    return content && !content->empty() ? std::move(content) : std::nullopt;
 }
 
 /// Identifies content that cannot be read by its time.
@@ -272,6 +304,11 @@ void WatchedFile::keepEdit()
 std::optional<FilePermissions> WatchedFile::recordedPermissions(const std::string &path)
 {
     return readRecord(cacheEntryOf(WriteTarget::of(path).path, "written")).permissions;
+}
+
+bool WatchedFile::wasLastWritten(const std::string &path, const std::string &bytes)
+{
+    return readRecord(cacheEntryOf(WriteTarget::of(path).path, "written")).written == checksumOf(bytes);
 }
 
 WatchedFile::Record WatchedFile::readRecord(const CacheEntry &entry)

@@ -23,20 +23,26 @@ class WatchedFile
 public:
     using Content = std::optional<std::string>; ///< Nothing stands for a missing file.
 
-    WatchedFile(EventLoop &loop, const std::string &path, Overwrite overwrite);
+    /// expectsEdits: an edit that readEdit() returns is no problem.
+    WatchedFile(EventLoop &loop, const std::string &path, Overwrite overwrite, bool expectsEdits);
 
     /// Reads the record, and calls adopt().
     void start();
     /// Expects what the file has now. If that is an edit, it is still copied before it is overwritten.
     void adopt();
     void expect(Content content);
+    /// Expects these bytes as if write() had written them. Any other content of the file is an edit.
+    void assumeWritten(const std::string &bytes);
     [[nodiscard]] const Content &expected() const { return m_expected; }
     /// Compares the file now, and returns whether it differs from expected().
     bool compare();
-    /// Returns whether the last comparison has found an edit or a deletion, even one that adopt() has accepted.
-    [[nodiscard]] bool hasKnownEdit() const { return !m_logged.empty(); }
+    /// Returns whether the last comparison has found an unexpected edit or a deletion, even one that adopt() has
+    /// accepted.
+    [[nodiscard]] bool hasKnownEdit() const { return !m_logged.empty() && !m_isLoggedEditExpected; }
     /// Returns nothing if the file is missing, unreadable or huge, or if something else has taken its place.
     [[nodiscard]] Content read() const;
+    /// Like read(), but also returns nothing for an empty file, which is more likely the result of a crash.
+    [[nodiscard]] Content readEdit() const;
 
     /// Writes or removes the file, and expects that from now on.
     std::optional<Error> write(const Content &content, Overwrite overwrite);
@@ -51,6 +57,8 @@ public:
     /// Return the permissions that a write gives the file, unless it is new.
     [[nodiscard]] const std::optional<FilePermissions> &permissions() const { return m_record.permissions; }
     static std::optional<FilePermissions> recordedPermissions(const std::string &path);
+    /// Returns whether the record says that the last write() had these bytes.
+    static bool wasLastWritten(const std::string &path, const std::string &bytes);
 
 private:
     using Status = struct statx;
@@ -67,10 +75,12 @@ private:
     [[nodiscard]] bool writeRecord(const Checksum &placed) const;
     [[nodiscard]] Checksum readChecksum() const;
     void notePermissions();
+    void logEdit(const Status &status, bool differs);
     void keepEdit();
     std::optional<Error> change(const Content &content, Overwrite overwrite);
 
     std::string m_path;
+    bool m_expectsEdits;
     FileWriter m_writer;
     CacheEntry m_recordEntry;
     SideFile m_copy;
@@ -80,6 +90,7 @@ private:
     Checksum m_expectedSum;
     Checksum m_found; ///< At the last comparison
     Checksum m_logged; ///< Of the edit that the log has reported
+    bool m_isLoggedEditExpected = false;
     Checksum m_kept; ///< Of the edit that m_copy has
     std::string m_stamp; ///< While the file has this stamp, m_found is valid.
     Status m_entry{}; ///< Of the path itself, when the permissions were noted

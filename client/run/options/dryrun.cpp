@@ -201,9 +201,13 @@ void DryRun::checkFile(const std::string &path, const std::string *bytes, const 
         m_knowsAllFiles = false;
         return;
     }
-    const bool changes = file->kind == Stream || readRegularFile(path) != *bytes;
+    const bool differs = file->kind == Stream || readRegularFile(path) != *bytes;
+    const bool keepsEdit = differs && m_options.keepsEdits && wouldKeepEdit(path, *bytes);
+    const bool changes = differs && !keepsEdit;
     m_needsReload = m_needsReload || changes || reloadMarkOf(path).read();
     const char *effect = !exists ? " would be created: " : changes ? " would be changed: " : " is unchanged: ";
+    if (keepsEdit)
+        effect = " would keep its edit: ";
     printLines({file->kind == Stream ? path + " would be written: " + source + '.'
                                      : path + effect + source + ", " + file->permissions + '.'});
     if (hasSecrets && file->kind == Public)

@@ -445,9 +445,12 @@ std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<s
     addApplicationsOfTemplates(arguments.run);
     if (arguments.run.fallback > 0 && arguments.run.applications.empty())
         return Error{"--fallback needs an application: add --app NAME=FILE, or a --template that names one."};
+    const bool hasNoFile
+        = std::ranges::all_of(outputsOf(arguments.run), &std::string::empty, &RunOptions::Application::file);
+    if (arguments.run.keepsEdits && hasNoFile)
+        return Error{"--keep-edits needs a file: add --app NAME=FILE or --template IN=OUT."};
     if (arguments.writesInPlace) {
-        if (arguments.run.roleFile.empty()
-            && std::ranges::all_of(outputsOf(arguments.run), &std::string::empty, &RunOptions::Application::file))
+        if (arguments.run.roleFile.empty() && hasNoFile)
             return Error{"--in-place needs a file: add --app NAME=FILE or --template IN=OUT."};
         arguments.run.overwrite = Overwrite::Always;
     }

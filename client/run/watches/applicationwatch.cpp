@@ -350,7 +350,7 @@ std::optional<Error> ApplicationWatch::writeFile(const SharedOffer &offer, bool 
     if (offer->isOriginal())
         return m_file.writeBack(m_file.original(), isNeeded);
     if (offer->isCandidate())
-        return m_file.writeCandidate(offer->configuration.bytes, m_ledger.good()->configuration, isNeeded);
+        return m_file.writeCandidate(offer->configuration, m_ledger.good()->configuration, isNeeded);
     const std::vector<SharedOffer> kept = m_ledger.memory().versions;
     const bool isEarlier = (!kept.empty() && offer == kept.front())
         || (m_ledger.written() && offer->version() < m_ledger.written()->version());
