@@ -118,6 +118,7 @@ NEEDS = PLAIN_NEEDS | {
     "nginx": _commands("nginx-light", "nginx"),
     "nodejs": _commands("nodejs", "node"),
     "php": _commands("php-cli", "php"),
+    "postgresql": _file("postgresql", "lib/postgresql/*/bin/postgres"),
     "prometheus": _commands("prometheus", "prometheus", "promtool"),
     "python-consul": _module("consul"),
     "python-dotenv": _module("dotenv"),
