@@ -7682,6 +7682,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
         <translation>Das nächste Neuladen oder der nächste Neustart verwirft die Bearbeitung. Speichern Sie sie deshalb vorher in Nesoi. Wenn das Programm seine Datei selbst umschreibt, verwenden Sie --keep-edits.</translation>
     </message>
+    <message>
+        <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>
+        <extracomment>After a rollback. The words with dashes are options, and &quot;nesoi run&quot; is a command.</extracomment>
+        <translation>Falls das Programm nur langsam startet, geben Sie dem Rollout ein längeres Timeout (--timeout), oder verwenden Sie nesoi run --start-timeout.</translation>
+    </message>
+    <message>
+        <source>Instances that cannot write the file with the current version: %1.</source>
+        <extracomment>%1: a number.</extracomment>
+        <translation>Instanzen, die die Datei mit der aktuellen Version nicht schreiben können: %1.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7682,6 +7682,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
         <translation>La próxima recarga o el próximo reinicio descarta la edición, así que guárdela antes en Nesoi. Si el programa reescribe su propio archivo, use --keep-edits.</translation>
     </message>
+    <message>
+        <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>
+        <extracomment>After a rollback. The words with dashes are options, and &quot;nesoi run&quot; is a command.</extracomment>
+        <translation>Si el programa solo tarda en arrancar, dé al despliegue un tiempo límite mayor (--timeout) o use nesoi run --start-timeout.</translation>
+    </message>
+    <message>
+        <source>Instances that cannot write the file with the current version: %1.</source>
+        <extracomment>%1: a number.</extracomment>
+        <translation>Instancias que no pueden escribir el archivo con la versión actual: %1.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

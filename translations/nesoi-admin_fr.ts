@@ -7682,6 +7682,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
         <translation>Le prochain rechargement ou redémarrage annule la modification. Enregistrez-la donc d’abord dans Nesoi. Si le programme réécrit son propre fichier, utilisez --keep-edits.</translation>
     </message>
+    <message>
+        <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>
+        <extracomment>After a rollback. The words with dashes are options, and &quot;nesoi run&quot; is a command.</extracomment>
+        <translation>Si le programme est seulement lent à démarrer, donnez un délai plus long au déploiement (--timeout), ou utilisez nesoi run --start-timeout.</translation>
+    </message>
+    <message>
+        <source>Instances that cannot write the file with the current version: %1.</source>
+        <extracomment>%1: a number.</extracomment>
+        <translation>Instances qui ne peuvent pas écrire le fichier de la version actuelle&#xa0;: %1.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

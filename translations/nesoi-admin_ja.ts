@@ -7578,6 +7578,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
         <translation>次の再読み込みまたは再起動で編集内容は破棄されるため、先に Nesoi に保存してください。プログラムが自身のファイルを書き換える場合は、--keep-edits を使用してください。</translation>
     </message>
+    <message>
+        <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>
+        <extracomment>After a rollback. The words with dashes are options, and &quot;nesoi run&quot; is a command.</extracomment>
+        <translation>プログラムの起動が遅いだけの場合は、ロールアウトのタイムアウト (--timeout) を長くするか、nesoi run --start-timeout を使用してください。</translation>
+    </message>
+    <message>
+        <source>Instances that cannot write the file with the current version: %1.</source>
+        <extracomment>%1: a number.</extracomment>
+        <translation>現在のバージョンのファイルを書き込めないインスタンス: %1 件。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7682,6 +7682,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
         <translation>Nästa omladdning eller omstart tar bort redigeringen, så spara den i Nesoi först. Om programmet skriver om sin egen fil, använd --keep-edits.</translation>
     </message>
+    <message>
+        <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>
+        <extracomment>After a rollback. The words with dashes are options, and &quot;nesoi run&quot; is a command.</extracomment>
+        <translation>Om programmet bara startar långsamt, ge utrullningen en längre tidsgräns (--timeout) eller använd nesoi run --start-timeout.</translation>
+    </message>
+    <message>
+        <source>Instances that cannot write the file with the current version: %1.</source>
+        <extracomment>%1: a number.</extracomment>
+        <translation>Instanser som inte kan skriva filen med den aktuella versionen: %1.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7578,6 +7578,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
         <translation>下次重新加载或重启会丢弃此编辑，请先将其保存到 Nesoi。如果程序会改写自己的文件，请使用 --keep-edits。</translation>
     </message>
+    <message>
+        <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>
+        <extracomment>After a rollback. The words with dashes are options, and &quot;nesoi run&quot; is a command.</extracomment>
+        <translation>如果程序只是启动较慢，请延长发布的超时（--timeout），或使用 nesoi run --start-timeout。</translation>
+    </message>
+    <message>
+        <source>Instances that cannot write the file with the current version: %1.</source>
+        <extracomment>%1: a number.</extracomment>
+        <translation>无法写入当前版本文件的实例：%1 个。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -74,6 +74,13 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
     return description;
 }
 
+QString StatusTexts::slowStartAdvice()
+{
+    //: After a rollback. The words with dashes are options, and "nesoi run" is a command.
+    return tr("If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run "
+              "--start-timeout.");
+}
+
 /// The table of the words for the usual situation of each type.
 StatusTexts::Description StatusTexts::describeType(StatusType type, const QJsonObject &object)
 {
@@ -297,6 +304,10 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
     case SecretUnavailable:
         return advise(tr("Check that the tokens of these instances may read the application and its secrets."));
     case WriteFailing:
+        //: %1: a number.
+        return {tr("Instances that cannot write the file with the current version: %1.")
+                    .arg(EntryDetails{object}.number(u"count")),
+                checkDisks, usual.label};
     case HeldInSiteWriteFailing:
         return advise(checkDisks);
     case SecondTrial:
@@ -310,6 +321,8 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
         return advise(tr("The instances change in turns. If this lasts, see their logs."));
     case WriteFailed:
         return advise(tr("Check the disk and the permissions on that host, and roll the change out again."));
+    case MaybeSlowStart:
+        return advise(usual.nextStep + u' ' + slowStartAdvice());
     case Approved:
         return {tr("A rollout is waiting to start."), tr("Follow its progress, or abort it."), tr("waiting")};
     case BlockedByRevert:

@@ -30,6 +30,8 @@ public:
     [[nodiscard]] static QString state(const AttentionReport &report, const QByteArray &path);
     /// Returns why entries may be missing. Empty: the report is complete and current.
     [[nodiscard]] static QString caveat(const AttentionReport &report);
+    /// Returns what to do after a rollback for which HostCause::mayBeSlowStart().
+    [[nodiscard]] static QString slowStartAdvice();
 
 private:
     [[nodiscard]] static Description describeType(StatusType type, const QJsonObject &object);

@@ -283,7 +283,7 @@ void RolloutFollower::awaitRecovery()
         };
         const bool isSettled
             = std::ranges::all_of(m_recovery.missing, isLost) && (m_recovery.unknown.empty() || m_lacksRights);
-        const auto margin = batchMargin + (m_state.restartBudgets.empty() ? 0s : RolloutRecord::budgetPatience);
+        const auto margin = batchMargin + (m_state.restartBudgets.empty() ? 0s : m_state.budgetPatience());
         if (isSettled || Clock::now() > lastProgress + m_state.healthTimeout() + (awaitsBatches() ? margin : 0s))
             break;
         if (awaitsBatches() && m_turns.isReturning(m_state.version) && m_recovery.missing.size() > 1)
@@ -466,6 +466,9 @@ int RolloutFollower::finish(const Recovery &recovery)
         printLine(report.endLine(recovery));
     if (m_state.failure.cause == HostCause::SiteLost)
         log("Check the link and the instances of the site. To continue without lost sites, raise --tolerate-sites.");
+    if (report.failure(recovery).cause.mayBeSlowStart())
+        log("If the program is only slow to start, try again with a longer --timeout, or give nesoi run a "
+            "--start-timeout.");
     if (m_printsJson)
         printBody(m_state.text);
     return m_state.hasEnded() && m_state.phase != RolloutState::Promoted ? Failure : Success;

@@ -192,10 +192,13 @@ std::string RolloutReport::outcomeOfLastStep(const Recovery &recovery) const
         return m_state.phase == Promoted && m_state.step == m_state.steps.size() ? "done." : "not finished.";
     if (m_state.failure.cause.isOfChange())
         return m_state.failure.detail.substr(0, 1000);
-    // The leader may have seen only that the host was gone. The host knows why.
-    const RolloutHost &failure = recovery.refusal.cause.name().empty() ? m_state.failure : recovery.refusal;
     const bool isOnlyHost = m_state.steps[m_state.step - 1] == std::vector{m_state.failure.blamedPath()};
-    return (isOnlyHost ? "" : nameOf(m_state.failure.blamedPath()) + ": ") + describeFailure(failure);
+    return (isOnlyHost ? "" : nameOf(m_state.failure.blamedPath()) + ": ") + describeFailure(failure(recovery));
+}
+
+const RolloutHost &RolloutReport::failure(const Recovery &recovery) const
+{
+    return recovery.refusal.cause.name().empty() ? m_state.failure : recovery.refusal;
 }
 
 std::string RolloutReport::healthOf(const Recovery &recovery) const

@@ -48,6 +48,9 @@ public:
     [[nodiscard]] std::vector<std::string> planLines() const;
     /// Returns the last line of a rollout that has ended.
     [[nodiscard]] std::string endLine(const Recovery &recovery) const;
+    /// Returns why the rollout was rolled back. The leader may have seen only that a host was gone, so the cause that
+    /// the host names comes first.
+    [[nodiscard]] const RolloutHost &failure(const Recovery &recovery) const;
 
 private:
     [[nodiscard]] std::string nameOf(const std::string &host) const;

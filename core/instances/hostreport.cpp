@@ -93,8 +93,10 @@ ReportedVersions::Map ReportedVersions::parse(const Record &host)
             reported[path].confirmed = parseMoment(toByteArray(confirmed.text)).value_or(0);
     }
     for (const auto &[path, refusal] : entriesByApplication(host, host_attribute::refused)) {
-        if (const auto version = parseMoment(toByteArray(refusal.at("version").text)))
+        if (const auto version = parseMoment(toByteArray(refusal.at("version").text))) {
             reported[path].refused = *version;
+            reported[path].isUnwritable = HostCause(refusal.at("cause").text) == HostCause::Write;
+        }
     }
     for (const auto &[path, late] : entriesByApplication(host, host_attribute::late))
         reported[path].lateState = parseEnumName<LateState>(lateStateNames, late.text);

@@ -49,6 +49,7 @@ struct ReportedVersions {
 
     qint64 used = 0;
     qint64 refused = 0;
+    bool isUnwritable = false; ///< The cause of that refusal is HostCause::Write, so it says nothing about the version.
     std::optional<qint64> confirmed{}; ///< Only if nothing has told the program of `used`: what it had, if known.
     std::optional<LateState> lateState{};
     std::optional<WaitCause> waitCause{};
@@ -61,7 +62,10 @@ struct ReportedVersions {
     [[nodiscard]] bool isOnlyWaiting() const { return waitCause && used == 0 && refused == 0 && !lateState; }
     /// Returns nothing unless the state concerns this version.
     [[nodiscard]] std::optional<TurnState> turnFor(const Record &application) const;
-    [[nodiscard]] bool refuses(const Record &application) const;
+    [[nodiscard]] bool refuses(const Record &application) const; ///< For any cause.
+    [[nodiscard]] bool cannotWrite(const Record &application) const { return isUnwritable && refuses(application); }
+    /// Returns whether it refuses the version for a cause that may lie in the version.
+    [[nodiscard]] bool blames(const Record &application) const { return !isUnwritable && refuses(application); }
     /// application: null if it has never existed. candidate: the version of its running rollout, or 0.
     [[nodiscard]] VersionStatus compareWith(const Record *application, qint64 candidate) const;
     auto operator<=>(const ReportedVersions &) const = default;

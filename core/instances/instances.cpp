@@ -32,6 +32,14 @@ Instance::Conditions conditionsIn(const Record &record)
     return conditions;
 }
 
+/// Returns 0 unless the attribute is a whole number, because any client may write it. record: may be null.
+qint64 startTimeoutIn(const RecordPointer &record)
+{
+    constexpr qint64 maxSeconds = qint64(24) * 3600;
+    const qint64 seconds = record ? topLevelMember(record->body(), host_attribute::startTimeout).toLongLong() : 0;
+    return std::clamp<qint64>(seconds, 0, maxSeconds) * 1'000'000;
+}
+
 /// Returns a sentence if a live host is not done with the turns of its service.
 QString explainTurn(const Record &host)
 {
@@ -154,6 +162,11 @@ Instance::Conditions Instance::conditions() const
     if (crashLoopEnd)
         all[InstanceCondition::HealthFlapping] = u"The program keeps crashing and being started again."_s;
     return all;
+}
+
+qint64 Instance::startTimeout() const
+{
+    return std::max({Rollout::defaultTimeout, startTimeoutIn(host), startTimeoutIn(report)});
 }
 
 std::optional<Instance> instanceAt(const Store &store, const IsHostAlive &isAlive, const ResourcePath &host, qint64 now)

@@ -44,6 +44,8 @@ struct Instance {
     [[nodiscard]] bool mayRead(const Store &store, const ResourcePath &application) const;
     [[nodiscard]] QString reason() const; ///< A sentence; usually empty if it serves.
     [[nodiscard]] Conditions conditions() const;
+    /// Returns how long its restart may take, in microseconds. That is never less than Rollout::defaultTimeout.
+    [[nodiscard]] qint64 startTimeout() const;
 };
 
 struct InstanceQuery {

@@ -8,6 +8,7 @@
 #include "resource/statusrecords.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 
 namespace nesoi
@@ -29,7 +30,7 @@ bool countsForRevert(const Store &store, const RefusalRule &rule, const Resource
 bool blamesVersion(const RefusalRule &rule, const ReportedVersions &versions, const Record &application)
 {
     const bool needsSecondTrial = versions.turnFor(application) >= TurnState::Suspected;
-    return versions.refuses(application) && (rule.isBlamed || !needsSecondTrial);
+    return versions.blames(application) && (rule.isBlamed || !needsSecondTrial);
 }
 
 RefusalRule findRefusalRule(const Store &store, const Record &application, const std::vector<Instance> &instances)
@@ -62,7 +63,7 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
     RefusalTally tally{.hosts = std::ssize(store.recordsMentioning(path, ResourceKind::Host))};
     for (const Instance &instance : instancesOf(store, isAlive, path, {.filter = mayHaveRefusals})) {
         tally.isOpen = tally.isOpen || instance.versions.refused >= application.time.toMicroseconds();
-        if (instance.runs() && instance.versions.refuses(application))
+        if (instance.runs() && instance.versions.blames(application))
             ++tally.refused;
     }
     if (tally.refused == 0)
@@ -76,7 +77,7 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
         const bool isInterrupted = instance.report && isInterruptedInstance(instance.report->body());
         if ((instance.state == InstanceState::Restarting || isInterrupted)
             && !blamesVersion(tally.rule, versions, application))
-            tally.restarts.push_back(instance.since);
+            tally.restarts.push_back({instance.since, instance.startTimeout()});
         if (!instance.runs() || versions == ReportedVersions())
             continue;
         ++tally.instances;
@@ -125,13 +126,13 @@ bool RefusalTally::awaitsRestarts(const Store &store, const Record &application,
     if (!rule.needsPolicy && now < application.time.toMicroseconds() + Rollout::defaultTimeout
         && std::ranges::any_of(guessRestarts(store, application.time), isCovered))
         return true;
-    const HybridTime since = std::max(application.time, HybridTime::fromMicroseconds(now - Rollout::defaultTimeout));
-    const qint64 known = std::ranges::count_if(restarts, [&](qint64 start) {
-        return start > since.toMicroseconds() && start < now + Rollout::defaultTimeout;
+    const qint64 known = std::ranges::count_if(restarts, [&](const Restart &restart) {
+        return restart.since > application.time.toMicroseconds() && std::abs(now - restart.since) < restart.timeout;
     });
     // After these causes, the program has had the version first, so a deleted host has had its time.
     if (cause == HostCause::Exit || cause == HostCause::Check)
         return 2 * std::ssize(returned) <= instances + known;
+    const HybridTime since = std::max(application.time, HybridTime::fromMicroseconds(now - Rollout::defaultTimeout));
     const qint64 guessed = std::ranges::count_if(guessRestarts(store, since), [this](const RecordPointer &deleted) {
         return services.contains(deleted->path().collection());
     });

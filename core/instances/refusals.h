@@ -23,6 +23,11 @@ struct RefusalRule {
 /// What the live instances of an application report about its stored version. From `instances` on, it has only those
 /// that count under the RefusalRule.
 struct RefusalTally {
+    struct Restart {
+        qint64 since = 0;
+        qint64 timeout = 0; ///< Instance::startTimeout()
+    };
+
     bool isOpen = false; ///< A host has refused this version or a later one, even if it does not count.
     qint64 hosts = 0; ///< How many were read.
     qint64 refused = 0;
@@ -33,7 +38,7 @@ struct RefusalTally {
     std::vector<RecordPointer> returned{};
     HostCause cause{}; ///< Of one that has returned.
     std::set<ResourcePath> services{}; ///< Of the instances.
-    std::vector<qint64> restarts{}; ///< Instance::since of those that are restarting.
+    std::vector<Restart> restarts{};
 
     [[nodiscard]] static RefusalTally of(const Store &store, const IsHostAlive &isAlive, const Record &application);
     /// Returns the applications that were refused together with it: by most of the returned instances that use them.

@@ -16,7 +16,7 @@ void Doubts::count(const Instance &instance, const ReportedVersions &versions, s
         m_isComparing = true;
     else if (doubt == DoubtState::Excused)
         m_excusedSince = std::max(m_excusedSince.value_or(0), instance.since);
-    else if (instance.isAlive() && versions.refused > versions.used)
+    else if (instance.isAlive() && versions.refused > versions.used && !versions.isUnwritable)
         m_working = std::min(m_working.value_or(versions.used), versions.used);
 }
 

@@ -6,6 +6,7 @@
 #include "instances/oldclients.h"
 #include "instances/watchedhost.h"
 #include "store/recordfields.h"
+#include "turns/queueorder.h"
 
 #include <QByteArrayList>
 
@@ -22,9 +23,12 @@ namespace
 constexpr qint64 queueReadingPause = 1'000'000;
 /// After a longer break, a host may have waited and left for its restart unseen.
 constexpr qint64 maxQueueBreak = std::chrono::microseconds(TurnPlace::gatheringTime).count();
+/// The last word of the rules if the rollout sets no timeout. Compat(0.5.0): Its nodes neither write nor read it.
+constexpr const char *defaultTimeoutMark = "default";
 
-bool isWithinPatience(const TurnPlace &place, qint64 elapsed)
+bool isWithinPatience(TurnPlace place, std::chrono::milliseconds startTimeout, qint64 elapsed)
 {
+    place.startTimeout = startTimeout;
     return std::chrono::microseconds(std::abs(elapsed)) < place.patience();
 }
 
@@ -36,9 +40,16 @@ QByteArray withLatecomerRules(const QByteArray &fields, const Rollout &rollout)
         return fields;
     const qint64 timeout = rollout.timeout.value_or(Rollout::defaultTimeout);
     const qint64 bake = std::max(std::min(rollout.bake, timeout), TurnBudget::settleTime);
-    const QByteArrayList rules{toByteArray(rollout.waves.labels), toByteArray(rollout.maxUnavailable->toText()),
-                               QByteArray::number(timeout / 1000), QByteArray::number(bake / 1000)};
+    QByteArrayList rules{toByteArray(rollout.waves.labels), toByteArray(rollout.maxUnavailable->toText()),
+                         QByteArray::number(timeout / 1000), QByteArray::number(bake / 1000)};
+    if (!rollout.timeout)
+        rules.append(defaultTimeoutMark);
     return withRecordField(fields, RecordTag::Waves, rules.join(' '));
+}
+
+std::chrono::milliseconds Latecomers::Queue::timeoutOf(const Instance &instance) const
+{
+    return hasDefaultTimeout ? std::chrono::milliseconds(instance.startTimeout() / 1000) : common.timeout;
 }
 
 Latecomers::Latecomers(const Store &store, IsHostAlive isAlive)
@@ -65,11 +76,14 @@ std::optional<TurnPlace> Latecomers::placeOf(const ResourcePath &application, co
         readHosts(queue, record, now);
 
     TurnPlace place = queue.common;
+    if (const std::optional<Instance> instance = instanceAt(m_store, m_isAlive, host, now))
+        place.timeout = queue.timeoutOf(*instance);
     const auto member = queue.members.find(host.text());
     if (member == queue.members.end() || !member->second.group)
         return place;
     const Group &group = *member->second.group;
     place.refusedBy = group.refusedBy;
+    place.startTimeout = group.timeout;
     if (const std::optional<size_t> waiters = member->second.waitersAhead)
         place.batchesAhead
             = (*waiters + group.changing + queue.strangers[host.collection()]) / queue.limit.batchOf(group.size);
@@ -97,7 +111,7 @@ std::optional<TurnPlace> Latecomers::placeInService(const ResourcePath &applicat
 Latecomers::Queue Latecomers::beginQueue(const Record &application) const
 {
     // A latecomer stays one through a change of other patches, which may have no waves.
-    constexpr QByteArrayView cautiousRules = " 1 60000 30000";
+    constexpr QByteArrayView cautiousRules = " 1 60000 30000 default";
     const QByteArrayView stored = recordFieldIn(application.fields(), RecordTag::Waves);
     const QByteArrayList rules = (stored.isEmpty() ? cautiousRules : stored).toByteArray().split(' ');
     Queue queue{.version = application.version(),
@@ -105,7 +119,8 @@ Latecomers::Queue Latecomers::beginQueue(const Record &application) const
                            .timeout = std::chrono::milliseconds(rules.value(2).toUInt()),
                            .bake = std::chrono::milliseconds(rules.value(3).toUInt())},
                 .labels = WaveLabels::parse(asStd(rules.value(0))),
-                .limit = InstanceShare::parse(asStd(rules.value(1))).value_or(InstanceShare())};
+                .limit = InstanceShare::parse(asStd(rules.value(1))).value_or(InstanceShare()),
+                .hasDefaultTimeout = rules.value(4) == defaultTimeoutMark};
     // Another node may have given these hosts their turn.
     for (const RecordPointer &deleted : guessRestarts(m_store, application.time))
         queue.members.emplace(deleted->path().text(),
@@ -127,25 +142,30 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
     for (const Instance &instance : instancesOf(m_store, m_isAlive, path, {.now = now, .earlier = earlier})) {
         const bool isChanging
             = instance.state == InstanceState::Restarting || instance.versions.lateState == LateState::Trying;
-        if (!instance.isTrusted || (!instance.host && !isChanging && instance.state == InstanceState::Stopped)) {
+        if (!instance.isTrusted || instance.state == InstanceState::Stopped) {
             queue.members.erase(instance.path.text());
         } else if (instance.use && (instance.host || isChanging)) {
             Group &group = queue.groups[{instance.path.collection(), instance.siteAmong(queue.labels)}];
             queue.members.insert_or_assign(instance.path.text(),
-                                           Member{instance, &group, instance.versions.refuses(*application),
-                                                  instance.host ? now : instance.since});
+                                           Member{.instance = instance,
+                                                  .group = &group,
+                                                  .hasRefused = instance.versions.blames(*application),
+                                                  .cannotWrite = instance.versions.cannotWrite(*application),
+                                                  .seenAt = instance.host ? now : instance.since,
+                                                  .timeout = queue.timeoutOf(instance)});
         }
     }
-    std::erase_if(queue.members,
-                  [&](const auto &entry) { return !isWithinPatience(queue.common, now - entry.second.seenAt); });
+    std::erase_if(queue.members, [&](const auto &entry) {
+        return !isWithinPatience(queue.common, entry.second.timeout, now - entry.second.seenAt);
+    });
     for (auto &[name, group] : queue.groups)
         group = {};
     queue.strangers.clear();
-    for (auto &[host, member] : queue.members)
-        count(queue, member);
+    for (Member *member : inQueueOrder(queue.members))
+        count(queue, *member);
 }
 
-/// Call it in the order of the hosts' names.
+/// Call it in the order of the queue.
 void Latecomers::count(Queue &queue, Member &member)
 {
     const ResourcePath &host = member.instance.path;
@@ -162,8 +182,9 @@ void Latecomers::count(Queue &queue, Member &member)
     if (!isChanging && (isDeleted || !member.instance.isAlive()))
         return;
     ++group.size;
-    const bool hasMissedRollback
-        = !member.hasRefused && !report.lateState && asStd(report.usedVersion) > queue.common.version;
+    group.timeout = std::max(group.timeout, member.timeout);
+    const bool hasMissedRollback = !member.hasRefused && !member.cannotWrite && !report.lateState
+        && asStd(report.usedVersion) > queue.common.version;
     if (member.hasRefused)
         group.refusedBy = host.text().toStdString();
     if (isChanging || hasMissedRollback)

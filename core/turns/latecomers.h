@@ -40,14 +40,17 @@ private:
         size_t waiting = 0;
         size_t changing = 0;
         std::string refusedBy{};
+        std::chrono::milliseconds timeout{}; ///< The longest one of its members.
     };
 
     /// The host of an older instance is deleted without a report while it restarts, so a queue remembers it.
     struct Member {
         Instance instance;
         Group *group = nullptr; ///< Null if its site is unknown.
-        bool hasRefused = false; ///< It has refused the stored version.
+        bool hasRefused = false; ///< It blames the stored version.
+        bool cannotWrite = false; ///< It has failed to write that version.
         qint64 seenAt = 0;
+        std::chrono::milliseconds timeout{}; ///< Queue::timeoutOf()
         std::optional<size_t> waitersAhead{};
     };
 
@@ -56,11 +59,15 @@ private:
         TurnPlace common{};
         WaveLabels labels{};
         InstanceShare limit{};
+        bool hasDefaultTimeout = false; ///< The user has set none, so slow instances get more time.
         qint64 readAt = 0;
         RecordPointer rollout{}; ///< At that time; may be null.
         std::map<QByteArray, Member> members{}; ///< By their paths.
         std::map<GroupName, Group> groups{};
         std::map<ResourcePath, size_t> strangers{}; ///< For each service, the deleted hosts whose site is unknown.
+
+        /// Returns how long an instance may take to be healthy with the version.
+        [[nodiscard]] std::chrono::milliseconds timeoutOf(const Instance &instance) const;
     };
 
     [[nodiscard]] Queue beginQueue(const Record &application) const;

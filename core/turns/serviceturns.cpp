@@ -10,6 +10,7 @@
 #include "resource/statusrecords.h"
 #include "rollout/records/recordmembers.h"
 #include "store/recordfields.h"
+#include "turns/queueorder.h"
 
 #include <algorithm>
 
@@ -21,7 +22,6 @@ namespace
 
 constexpr qint64 serviceReadingPause = 900'000;
 constexpr qint64 maxServiceBreak = 10'000'000;
-constexpr qint64 maxInterruption = 2 * Rollout::defaultTimeout; ///< For a start that fails, and the way back.
 constexpr size_t refusalsForHold = 2;
 constexpr InstanceShare shareWithoutBudget{25, true};
 
@@ -31,11 +31,6 @@ bool hasReportedFailure(const Store &store, const ResourcePath &path)
     const RecordPointer report = store.find(path.part(ResourceKind::Health));
     const RecordPointer host = report ? store.find(path) : RecordPointer();
     return host && host->updatedAt() < report->time && stateOfHealthReport(report->body()) == InstanceState::Unhealthy;
-}
-
-bool isDownTooLong(const Instance &instance, qint64 now)
-{
-    return !instance.isAlive() && std::abs(now - instance.since) > maxInterruption;
 }
 
 } // namespace
@@ -52,6 +47,11 @@ bool takesTurnsInService(const Store &store, const Record &application, const Re
     const bool skipsTurns
         = (isEmergency(fields) && !isUrgent(fields)) || !recordFieldIn(fields, RecordTag::NoTurns).isEmpty();
     return !skipsTurns && restartBudgetOf(store, service);
+}
+
+bool ServiceTurns::Member::isDownTooLong(qint64 now) const
+{
+    return !instance.isAlive() && std::abs(now - instance.since) > maxInterruptionOf(startTimeout);
 }
 
 // ---- One version
@@ -77,7 +77,7 @@ bool ServiceTurns::Change::isInRollout(const Member &member, const ReportedVersi
     return versions.used == candidate ? part.hasFailed() : part.mayTry && versions.refused != candidate;
 }
 
-/// Call it in the order of the hosts' names.
+/// Call it in the order of the queue.
 void ServiceTurns::Change::count(const Member &member, const ReportedVersions &versions, qint64 now)
 {
     using enum TurnState;
@@ -95,6 +95,8 @@ void ServiceTurns::Change::count(const Member &member, const ReportedVersions &v
         ++earlier[versions.used];
     if (isAlive && (turn == Waiting || turn == Held || turn == Suspected))
         trials.waiters.emplace(instance.path.text(), trials.waiters.size());
+    if (isAlive && (turn == Waiting || turn == Held) && !versions.cannotWrite(*application))
+        hasNextCanary = true;
     if (turn == Held || (turn == Blamed && isAlive))
         trials.isHeld = true;
     if ((turn == Passed || turn == Cleared)
@@ -106,9 +108,10 @@ void ServiceTurns::Change::count(const Member &member, const ReportedVersions &v
     // A refusal counts once the earlier version has worked. A version can also take its instance down with it.
     const bool isLost = instance.state == InstanceState::Silent
         || (instance.state < InstanceState::Crashed && instance.state != InstanceState::Unhealthy
-            && isDownTooLong(instance, now));
-    if ((refuses && !member.lacksSecret && member.doubt != DoubtState::Comparing) || (turn == Trying && isLost)
-        || (turn == Passed && instance.state == InstanceState::Crashed))
+            && member.isDownTooLong(now));
+    const bool blames = versions.blames(*application) && instance.state != InstanceState::Stopped && !member.lacksSecret
+        && member.doubt != DoubtState::Comparing;
+    if (blames || (turn == Trying && isLost) || (turn == Passed && instance.state == InstanceState::Crashed))
         ++refusals;
 }
 
@@ -117,7 +120,7 @@ void ServiceTurns::Change::conclude()
     first.hasPassed = first.hasPassed || revertTimeIn(application->fields());
     first.isHeld = !first.hasPassed && (first.isHeld || refusals >= refusalsForHold);
     // While a version is with its canaries, a second trial would only repeat theirs, unless a revert depends on it.
-    const bool isWithCanaries = !first.hasPassed && !first.waiters.empty() && 2 * refusals <= serving;
+    const bool isWithCanaries = !first.hasPassed && hasNextCanary && 2 * refusals <= serving;
     second.isHeld = !second.hasPassed && (second.isHeld || isWithCanaries);
     // The first instance that has recovered may be the only one that serves.
     second.isDeferred = std::ranges::any_of(doubts, [](const auto &site) { return site.second.isOpen(); });
@@ -152,6 +155,7 @@ TurnPlace ServiceTurns::placeOf(const Record &application, const ResourcePath &h
         && known.changes.at(application.path()).application->version() < application.version())
         known.readAt = std::min(known.readAt, now - serviceReadingPause);
     const Queue &queue = queueOf(host.collection(), now);
+    place.startTimeout = std::chrono::milliseconds(queue.activity.startTimeout / 1000);
     const auto found = queue.changes.find(application.path());
     if (found == queue.changes.end() || found->second.application->version() != application.version())
         return place;
@@ -205,10 +209,17 @@ ServiceTurns::Queue &ServiceTurns::queueOf(const ResourcePath &service, qint64 n
     queue.readAt = now;
     queue.activity = {};
     queue.changing = 0;
+    queue.admitted = 0;
     readMembers(queue, service);
     readChanges(queue);
-    for (auto &[host, member] : queue.members)
-        count(queue, member);
+    for (auto &[host, member] : queue.members) {
+        member.cannotWrite = std::ranges::any_of(member.versions, [&queue](const auto &entry) {
+            return entry.second.cannotWrite(*queue.changes.at(entry.first).application);
+        });
+    }
+    const std::vector<Member *> order = inQueueOrder(queue.members);
+    for (Member *member : order)
+        count(queue, *member);
     for (const auto &[host, member] : queue.members) {
         for (const auto &[application, versions] : member.versions) {
             Change &change = queue.changes.at(application);
@@ -219,8 +230,8 @@ ServiceTurns::Queue &ServiceTurns::queueOf(const ResourcePath &service, qint64 n
     for (auto &[application, change] : queue.changes)
         change.conclude();
     queue.limit = restartBudgetOf(m_store, service).value_or(shareWithoutBudget).batchOf(queue.activity.size);
-    for (auto &[host, member] : queue.members)
-        enqueue(queue, member);
+    for (Member *member : order)
+        enqueue(queue, *member);
     return queue;
 }
 
@@ -231,6 +242,7 @@ void ServiceTurns::readMembers(Queue &queue, const ResourcePath &service) const
         Member &member = queue.members.try_emplace(instance.path.text(), Member{instance}).first->second;
         member.instance = instance;
         member.seenAt = now;
+        member.startTimeout = instance.startTimeout();
         if (member.changedAt != instance.attributes().changedAt)
             readAttributes(member);
         if (hasExited(instance.state) || (!instance.isAlive() && !instance.report))
@@ -332,24 +344,27 @@ void ServiceTurns::count(Queue &queue, Member &member)
         member.isChanging = isTrying || isInRollout || now < member.downAt + TurnBudget::settleTime;
     } else {
         member.isChanging = (member.isInterrupted || (member.mayHaveTurn && (isTrying || refuses)))
-            && !hasExited(instance.state) && !isDownTooLong(instance, now);
+            && !hasExited(instance.state) && !member.isDownTooLong(now);
         member.downAt = member.isChanging ? now : 0;
     }
     queue.changing += member.isChanging ? 1 : 0;
     queue.activity.trying += member.isChanging && (isTrying || !isInRollout) ? 1 : 0;
     queue.activity.size += (member.isChanging || instance.isAlive()) && !instance.isOutOfService ? 1 : 0;
+    if (member.isChanging || (instance.isAlive() && !member.versions.empty()))
+        queue.activity.startTimeout = std::max(queue.activity.startTimeout, member.startTimeout);
     for (const auto &[application, versions] : member.versions)
         queue.changes.at(application).count(member, versions, now);
 }
 
-/// Gives an instance its place if any of its versions waits only for the budget. Call it in the order of the names.
+/// Gives an instance its place if any of its versions waits only for the budget. Call it in the order of the queue.
 void ServiceTurns::enqueue(Queue &queue, Member &member)
 {
     const bool isAdmitted = std::ranges::any_of(member.versions, [&](const auto &entry) {
         const Change &change = queue.changes.at(entry.first);
         return !change.rollout && change.trialsOf(entry.second).admits(member.instance.path.text());
     });
-    member.waitersAhead = isAdmitted ? std::optional(queue.activity.waiting++) : std::nullopt;
+    member.waitersAhead = isAdmitted ? std::optional(queue.admitted++) : std::nullopt;
+    queue.activity.waiting += isAdmitted && !member.cannotWrite ? 1 : 0;
     // Another node may already have seen the end of the batch before.
     member.mayHaveTurn = member.isChanging || (isAdmitted && member.waitersAhead < queue.limit);
 }

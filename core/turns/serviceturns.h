@@ -15,6 +15,11 @@ namespace nesoi
 [[nodiscard]] std::optional<InstanceShare> restartBudgetOf(const Store &store, const ResourcePath &service);
 /// Returns whether the instances of a service get this version within its restart budget.
 [[nodiscard]] bool takesTurnsInService(const Store &store, const Record &application, const ResourcePath &service);
+/// Returns how long an interrupted instance uses the budget: for a start that fails, and for the way back.
+[[nodiscard]] constexpr qint64 maxInterruptionOf(qint64 startTimeout)
+{
+    return 2 * startTimeout;
+}
 
 /// Has one queue for each service, across all its applications. It orders the instances that have a TurnState, and
 /// advises those with a DoubtState (docs/internals/turns.md). It reads the instances of a service at most once a
@@ -27,7 +32,8 @@ public:
     struct Activity {
         size_t size = 0; ///< The instances that serve, or are interrupted for a version.
         size_t trying = 0; ///< Those that use the budget, unless a rollout is about to change them.
-        size_t waiting = 0; ///< Those that wait only for the budget.
+        size_t waiting = 0; ///< Those that wait only for the budget, and can write their files.
+        qint64 startTimeout = Rollout::defaultTimeout; ///< The longest one of those that serve or are interrupted.
     };
 
     ServiceTurns(const Store &store, IsHostAlive isAlive);
@@ -47,11 +53,15 @@ private:
         std::optional<DoubtState> doubt{};
         bool lacksSecret = false; ///< Such a refusal comes before any trial, and can end by itself.
         bool isInterrupted = false;
+        qint64 startTimeout = Rollout::defaultTimeout;
 
+        bool cannotWrite = false; ///< It has failed to write the stored version of an application.
         bool isChanging = false; ///< It uses the budget.
         bool mayHaveTurn = false; ///< It is changing, or may begin at any moment.
         qint64 downAt = 0; ///< When it was last seen changing without a live host.
         std::optional<size_t> waitersAhead{};
+
+        [[nodiscard]] bool isDownTooLong(qint64 now) const;
     };
     /// The first or the second trials of a version.
     struct Trials {
@@ -74,6 +84,7 @@ private:
         Trials second{};
         size_t serving = 0;
         size_t refusals = 0;
+        bool hasNextCanary = false; ///< An instance that can write its file waits for its first trial.
         std::map<qint64, size_t> earlier{}; ///< How many instances have each earlier version.
         std::map<std::string, Doubts> doubts{}; ///< For each site.
 
@@ -89,6 +100,7 @@ private:
         std::map<ResourcePath, Change> changes{}; ///< By their applications.
         Activity activity{};
         size_t changing = 0;
+        size_t admitted = 0; ///< Those that have a place so far.
         size_t limit = 1;
     };
 

@@ -15,7 +15,13 @@ QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &ho
 {
     QSet<ResourcePath> concerned;
     const QByteArray service = host.collection().text();
+    const qint64 lastTimeout = m_slowHosts.take(host.text());
     for (const auto &[application, versions] : m_hosts.take(host.text())) {
+        if (lastTimeout != 0) {
+            m_startTimeouts[application].extract(lastTimeout);
+            if (m_startTimeouts[application].empty())
+                m_startTimeouts.remove(application);
+        }
         auto &services = m_services[application];
         if (--services[service] == 0)
             services.remove(service);
@@ -34,12 +40,17 @@ QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &ho
     }
     if (!instance || instance->state == InstanceState::Stopped)
         return concerned;
+    const qint64 startTimeout = instance->startTimeout();
     for (const auto &[application, versions] : reported) {
         concerned.insert(application);
         if (!instance->tokenRefusal && !instance->mayRead(store, application))
             continue;
         ++m_services[application][service];
         m_hosts[host.text()].emplace_back(application, versions);
+        if (startTimeout > Rollout::defaultTimeout) {
+            m_slowHosts[host.text()] = startTimeout;
+            m_startTimeouts[application].insert(startTimeout);
+        }
         if (!instance->isAlive() || versions.isOnlyWaiting())
             continue;
         m_applications[application][versions].insert(host.text());
@@ -73,6 +84,12 @@ std::vector<ResourcePath> InstanceIndex::applicationsOf(const ResourcePath &host
             applications.push_back(application);
     }
     return applications;
+}
+
+qint64 InstanceIndex::startTimeoutOf(const ResourcePath &application) const
+{
+    const auto found = m_startTimeouts.find(application);
+    return found == m_startTimeouts.end() ? Rollout::defaultTimeout : *found->rbegin();
 }
 
 QByteArrayList InstanceIndex::hostsIgnoring(const ResourcePath &application, const FilePatchNames &patches) const

@@ -41,6 +41,8 @@ public:
     [[nodiscard]] QByteArrayList servicesOf(const ResourcePath &application, const QSet<QByteArray> &among) const;
     [[nodiscard]] const Groups &groupsOf(const ResourcePath &application) const;
     [[nodiscard]] std::vector<ResourcePath> applicationsOf(const ResourcePath &host) const; ///< Only of a live host.
+    /// Returns the longest Instance::startTimeout() of an application's instances, in any state but stopped.
+    [[nodiscard]] qint64 startTimeoutOf(const ResourcePath &application) const;
     struct FilePatchNames {
         PatchNames all;
         PatchNames dependingOnSpelling;
@@ -58,6 +60,8 @@ private:
     QHash<ResourcePath, Groups> m_applications;
     QHash<ResourcePath, QHash<QByteArray, qint64>> m_services; ///< With the numbers of their instances.
     QHash<QByteArray, std::vector<std::pair<ResourcePath, ReportedVersions>>> m_hosts; ///< None is empty.
+    QHash<QByteArray, qint64> m_slowHosts; ///< Those of m_hosts whose start timeout is above the default, with it.
+    QHash<ResourcePath, std::multiset<qint64>> m_startTimeouts; ///< The same by application. None is empty.
 };
 
 } // namespace nesoi

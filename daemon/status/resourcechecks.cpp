@@ -30,8 +30,7 @@ namespace nesoi
 namespace
 {
 
-constexpr qint64 outdatedAfterUs = 60'000'000; ///< The time that instances get to load a version.
-constexpr qint64 turnsStuckAfterUs = 300'000'000; ///< Enough for two canaries that fail slowly.
+constexpr int startsUntilTurnsAreStuck = 5; ///< Enough for two canaries that fail slowly.
 constexpr qint64 recentForUs = qint64(24) * 3600 * 1'000'000;
 
 QJsonObject detailsOfFailure(const RolloutHost &failure)
@@ -181,6 +180,8 @@ void ResourceChecks::noteRollout(const ResourcePath &path)
             facts.entry->situation = StatusSituation::HostExpired;
         else if (failure.cause == HostCause::Write)
             facts.entry->situation = StatusSituation::WriteFailed;
+        else if (failure.cause.mayBeSlowStart())
+            facts.entry->situation = StatusSituation::MaybeSlowStart;
     }
     if (rollout->isUrgent) {
         const QJsonObject details{{u"rollout_state"_s, QString::fromLatin1(rolloutStateName(rollout->state))}};
@@ -334,6 +335,10 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             newest = std::max(newest, versions.used);
         if (status == VersionStatus::Candidate) {
             counts.candidate += std::ssize(hosts);
+        } else if (versions.cannotWrite(application)) {
+            counts.refused += std::ssize(hosts);
+            counts.unwritable += std::ssize(hosts);
+            refusingHost = refusingHost.isEmpty() ? *hosts.begin() : refusingHost;
         } else if (status == VersionStatus::Refused) {
             counts.refused += std::ssize(hosts);
             suspected += versions.turnFor(application) == TurnState::Suspected ? std::ssize(hosts) : 0;
@@ -354,7 +359,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             if (turn == TurnState::Held)
                 heldWith = versions.used < counts.version ? versions.used : 0;
             if (versions.lateState != LateState::HeldBack && !isKept(path, versions.used)
-                && hasCome(since + outdatedAfterUs, path)) {
+                && hasCome(since + m_instances.startTimeoutOf(path), path)) {
                 overdue += std::ssize(hosts);
                 returning += hasCandidate && rollout.base == application.version() ? std::ssize(hosts) : 0;
                 overdueHost = *hosts.begin();
@@ -367,7 +372,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     counts.workingHash = m_suspects.hashOf(path, counts.workingVersion);
     counts.isHeld = heldWith.has_value();
     m_board.setInstances(path.text(), counts);
-    if (const auto next = m_suspects.noteRunning(application, counts.refused > 0 || heldWith ? 0 : newest, m_now))
+    if (const auto next = m_suspects.noteRunning(application, counts.blaming() > 0 || heldWith ? 0 : newest, m_now))
         hasCome(*next, path);
 
     Entries entries = checkKeptVersions(path);
@@ -413,7 +418,7 @@ bool ResourceChecks::areTurnsStuck(const Record &application)
     if (!isAnyQueued)
         return false;
     m_turns[path] = last.version == present.version && last.passed >= present.passed ? last : present;
-    return hasCome(m_turns[path].at + turnsStuckAfterUs, path);
+    return hasCome(m_turns[path].at + startsUntilTurnsAreStuck * m_instances.startTimeoutOf(path), path);
 }
 
 /// host: empty if all that have refused it have left. heldBack, suspected: numbers of instances.
@@ -432,13 +437,13 @@ StatusEntry ResourceChecks::describeRefusal(const Record &application, const QBy
     const QJsonObject failure = report ? detailsOfFailure(report->refusal) : QJsonObject();
     for (auto field = failure.begin(); field != failure.end(); ++field)
         entry.details[field.key()] = *field;
-    entry.details[u"count"] = counts.refused;
+    entry.details[u"count"] = isOfWrite ? counts.unwritable : counts.blaming();
     entry.details[u"instances"] = counts.total();
     if (heldBack > 0)
         entry.specify(isOfWrite ? HeldInSiteWriteFailing : HeldInSite, u"held_back", heldBack);
     if (counts.isHeld)
         entry.specify(isOfWrite ? HeldWriteFailing : Held, u"restart_budget");
-    else if (heldBack == 0 && suspected == counts.refused)
+    else if (heldBack == 0 && suspected > 0 && suspected == counts.blaming())
         entry.specify(SecondTrial, u"suspected");
     return entry;
 }

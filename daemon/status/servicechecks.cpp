@@ -103,7 +103,10 @@ ServiceChecks::Troubles ServiceChecks::troublesOf(const ResourcePath &service)
 /// An instance deletes its host when its program crashes. If it cannot report that, nothing else shows the outage.
 ServiceChecks::Entries ServiceChecks::checkDeparture(const ResourcePath &service, const ServiceIndex::Counts &counts)
 {
-    const auto [host, time, change] = m_departures.value(service);
+    const auto departure = m_departures.find(service);
+    if (departure == m_departures.end())
+        return {};
+    auto &[host, time, change] = *departure;
     const auto state = host ? m_troubles.stateOf(*host) : std::nullopt;
     const RecordPointer report = host ? m_store.find(host->part(ResourceKind::Health)) : RecordPointer();
     const bool isIntended = state == InstanceState::Stopped && report && !isUnplannedStop(report->body());
@@ -111,6 +114,8 @@ ServiceChecks::Entries ServiceChecks::checkDeparture(const ResourcePath &service
         m_departures.remove(service);
         return {};
     }
+    if (state == InstanceState::Stopped) // A stop proves nothing about a change.
+        change.reset();
     if (counts.total() > 0 || state == InstanceState::Restarting || state == InstanceState::Starting)
         return {};
     const QJsonObject blamed = change ? m_suspects.blameFailure(*change, false) : QJsonObject();
@@ -225,10 +230,13 @@ bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown,
         return false;
     const Instance &instance = trouble.instance;
     const ResourcePath service = instance.path.collection();
-    const auto hasLasted = [&] { return m_hasCome(instance.since + unhealthyAfterUs, service); };
-    if (!trouble.outage->isFailure)
-        return (isDown || instance.state == InstanceState::Waiting) && hasLasted();
-    return !isReplaced || !hasLasted();
+    const auto hasLasted = [&](qint64 time) { return m_hasCome(instance.since + time, service); };
+    if (trouble.outage->isFailure)
+        return !isReplaced || !hasLasted(unhealthyAfterUs);
+    if (instance.state == InstanceState::Waiting)
+        return hasLasted(unhealthyAfterUs);
+    const qint64 startTimeout = instance.startTimeout();
+    return isDown && hasLasted(startTimeout > Rollout::defaultTimeout ? startTimeout : unhealthyAfterUs);
 }
 
 /// Names the most frequent failure, and the latest change that came just before one. troubles: at least one.

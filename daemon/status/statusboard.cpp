@@ -75,7 +75,7 @@ std::optional<InstanceCounts> StatusBoard::refusalOf(const Record &application) 
 {
     const std::lock_guard lock(m_refusalsMutex);
     const InstanceCounts counts = m_refusals.value(application.path().text());
-    const bool isRefused = counts.refused > 0 && counts.version == application.updatedAt().toMicroseconds();
+    const bool isRefused = counts.blaming() > 0 && counts.version == application.updatedAt().toMicroseconds();
     return isRefused ? std::optional(counts) : std::nullopt;
 }
 

@@ -28,10 +28,12 @@ struct InstanceCounts {
     qint64 refused = 0;
     qint64 outdated = 0;
     qint64 unconfirmed = 0; ///< They count as current, too.
+    qint64 unwritable = 0; ///< Those among the refusing ones that only cannot write their file.
     qint64 workingVersion = 0; ///< What the instances run that have refused the stored one; 0: unknown.
     quint64 workingHash = 0; ///< Its textHashOf(); 0: unknown.
     bool isHeld = false; ///< The version has failed on its canaries, so other instances do not get it.
 
+    [[nodiscard]] qint64 blaming() const { return refused - unwritable; }
     [[nodiscard]] qint64 total() const { return current + candidate + refused + outdated; }
     bool operator==(const InstanceCounts &) const = default;
 };

@@ -201,7 +201,8 @@ constexpr auto statusTable = [] {
          asUsual},
         {TokensExpired, "{count} of {hosts} hosts have expired because their tokens have expired, such as {client}.",
          asUsual},
-        {WriteFailing, asUsual, writeAdvice},
+        {WriteFailing, "The file with the current version cannot be written on {count} of {instances} instances.",
+         writeAdvice},
         {SecondTrial, asUsual,
          "The version had been healthy, so it gets a second trial automatically. Follow it with nesoi instances "
          "{path}."},
@@ -221,6 +222,9 @@ constexpr auto statusTable = [] {
         {WriteFailed, asUsual,
          "See nesoi rollouts {path}. Check the disk and the permissions on that host, or stop its instance. Then roll "
          "the change out again, or run nesoi acknowledge {path}."},
+        {MaybeSlowStart, asUsual,
+         "See nesoi rollouts {path}. If the program is only slow to start, roll the change out again with a longer "
+         "--timeout, or give nesoi run a --start-timeout. Otherwise fix the change, or run nesoi acknowledge {path}."},
         {Urgent, "An urgent rollout has bypassed the policy.",
          "Review it with nesoi rollout {path}, and run nesoi acknowledge {path}."},
         {Approved, asUsual,

@@ -237,6 +237,18 @@ private Q_SLOTS:
         }
     }
 
+    void aRolloutWaitsLongerForTheTurnOfASlowInstance()
+    {
+        Service service(2, "1");
+        service.queue(1, "trying");
+        service.members[1].more += ", 'nesoi_start_timeout': 100";
+        service.begin('a', {.timeout = "10"});
+        service.pass(190);
+        QCOMPARE(service.restarts, "");
+        service.pass(20);
+        QCOMPARE(service.restarts, "a");
+    }
+
     void aRollbackWaitsOnlyForInstancesThatHaveTheirTurn()
     {
         Service service(2, "1");

@@ -100,6 +100,31 @@ private Q_SLOTS:
         QCOMPARE(fleet.judge().left(result.size()), result);
     }
 
+    void aFileThatCannotBeWrittenRevertsNothing()
+    {
+        Fleet fleet;
+        for (const char *host : {"/srv/prod/a", "/srv/prod/b"})
+            fleet.heartbeat(host, fleet.good->time.toUpdatedAt(),
+                            ", 'refused': {'/app/shop': {'version': '" + fleet.bad + "', 'cause': 'write'}}");
+        fleet.report("prod/c", "refused");
+        QCOMPARE(fleet.judge(), "nothing");
+    }
+
+    void aRevertWaitsForAnInstanceThatStartsSlowly()
+    {
+        Fleet fleet;
+        fleet.report("prod/a", "refused");
+        fleet.steady += second;
+        fleet.put("/srv/prod/b/health",
+                  "{'nesoi_state': 'restarting', 'reason': 'So it is.', 'nesoi_start_timeout': 200, "
+                  "'using': {'/app/shop': '"
+                      + fleet.bad + "'}}");
+        fleet.steady += 190 * second;
+        QCOMPARE(fleet.judge(), "nothing");
+        fleet.steady += 20 * second;
+        QVERIFY(fleet.judge().startsWith("1 of 1"));
+    }
+
     void otherServicesDoNotDecideWhileProductionIsAway()
     {
         Fleet fleet;

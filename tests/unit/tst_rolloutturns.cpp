@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "common/api/rollouts/candidaterule.h"
+#include "common/api/rollouts/rolloutrecord.h"
 #include "rolloutnode.h"
 
 #include <QByteArrayList>
@@ -100,6 +102,49 @@ class TestRolloutTurns : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void theDefaultTimeoutAllowsForTheSlowestInstance_data()
+    {
+        QTest::addColumn<QByteArray>("attribute");
+        QTest::addColumn<QByteArray>("timeout");
+        QTest::addColumn<int>("seconds");
+        const auto row = [](const char *name, const QByteArray &attribute, const QByteArray &timeout, int seconds) {
+            QTest::newRow(name) << attribute << timeout << seconds;
+        };
+        row("slow", "200", "", 200);
+        row("a shorter timeout", "200", "60", 60);
+        row("a longer timeout", "100", "150", 150);
+        row("quick", "5", "", 60);
+        row("negative", "-200", "", 60);
+        row("no number", "'200'", "", 60);
+    }
+
+    void theDefaultTimeoutAllowsForTheSlowestInstance()
+    {
+        QFETCH(const QByteArray, attribute);
+        QFETCH(const QByteArray, timeout);
+        QFETCH(const int, seconds);
+        Node node;
+        node.write({.document = application("1")});
+        node.heartbeat("a", "old", ", 'nesoi_rollout': 1, 'nesoi_turns': 1");
+        node.heartbeat("b", "old", ", 'nesoi_rollout': 1, 'nesoi_turns': 1, 'nesoi_start_timeout': " + attribute);
+        node.heartbeat("skipped", "old", ", 'nesoi_rollout': 0, 'nesoi_start_timeout': 1000");
+        node.start(application("2"), {.timeout = timeout.isEmpty() ? std::nullopt : std::optional(timeout)});
+        node.run(seconds);
+        QCOMPARE(node.state(), "running 1");
+
+        RolloutSeats seats(parseJsonOrNull(asStd(node.record()->body())));
+        seats.setTurns(turnsIn(node.store.find(shop.part(ResourceKind::Turns))));
+        const RolloutPart part = seats.partOf("/srv/web/a");
+        QCOMPARE(toByteArray(part.timeout), timeout);
+        CandidateRule rule("/srv/web/a", {});
+        rule.observe(parseJsonOrNull(part.print("{}")), {});
+        QVERIFY(rule.timeout() == std::chrono::seconds(seconds));
+        QCOMPARE(RolloutRecord::parse(asStd(node.record()->body())).value().healthTimeout().count(), seconds);
+
+        node.run(5);
+        QCOMPARE(node.state(), "taken-back /srv/web/a silent");
+    }
+
     // ---- The limit
 
     void sharesAreRoundedDownButABatchIsNeverEmpty()

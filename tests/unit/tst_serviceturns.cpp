@@ -42,6 +42,21 @@ struct Service : Node {
     {
         heartbeat(host, before, ", 'refused': {'/app/shop': {'version': '" + stored + "'}}" + more);
     }
+    void failToWrite(const QByteArray &host, const QByteArray &state = "waiting")
+    {
+        run(0.1);
+        heartbeat(host, before,
+                  ", 'refused': {'/app/shop': {'cause': 'write', 'version': '" + stored + "'}}" + turn(state));
+    }
+    /// Replaces the host with a report from its turn.
+    void leave(const QByteArray &host, const QByteArray &state, const QByteArray &more = {})
+    {
+        remove(pathOf("/srv/web/" + host));
+        run(0.1);
+        put("/srv/web/" + host + "/health",
+            "{'nesoi_state': '" + state + "', 'reason': 'So it is.', 'nesoi_interrupted': true, "
+                + "'nesoi_late': {'/app/shop': 'trying'}" + turn("trying") + more + '}');
+    }
     void doubt(const QByteArray &host, const QByteArray &state)
     {
         run(0.1);
@@ -126,6 +141,61 @@ private Q_SLOTS:
         for (const char *host : {"a", "b"})
             service.heartbeat(host, service.before,
                               ", 'refused': {'/app/shop': {'cause': 'secret', 'version': '" + service.stored + "'}}");
+        QCOMPARE(service.next(), "c");
+    }
+
+    void instancesThatCannotWriteGoLastAndHoldNothingBack()
+    {
+        Service service;
+        for (const char *host : {"a", "b", "c"})
+            service.failToWrite(host);
+        QCOMPARE(service.next(), "d");
+        QVERIFY(!service.place("e").isHeld);
+        service.heartbeat("d", service.stored, service.turn("passed"));
+        QCOMPARE(service.next(), "ae");
+        QCOMPARE(service.turns.activityOf(pathOf("/srv/web"), service.now()).waiting, 1U);
+    }
+
+    void instancesThatCannotWriteTakeTurnsAmongThemselves()
+    {
+        Service service;
+        for (const char *host : {"a", "b", "c", "d", "e"})
+            service.failToWrite(host);
+        QCOMPARE(service.next(), "a");
+        service.failToWrite("a", "trying");
+        service.failToWrite("a");
+        QCOMPARE(service.next(), "b");
+    }
+
+    void nobodyFollowsAnInstanceThatCannotWrite()
+    {
+        Service service;
+        service.failToWrite("a");
+        service.doubt("b", "waiting");
+        QCOMPARE(service.place("b").advice, DoubtAdvice::Compare);
+    }
+
+    void aSlowCanaryKeepsItsTurnForTwiceItsStartTimeout()
+    {
+        using namespace std::chrono_literals;
+        Service service;
+        service.refuse("e");
+        service.leave("a", "starting", ", 'nesoi_start_timeout': 100");
+        service.run(180);
+        QCOMPARE(service.next(), "");
+        const TurnPlace place = TurnPlace::parse(parseJsonOrNull(service.place("b").print()));
+        QVERIFY(!place.isHeld && place.timeout == 60s && place.patience() == 215s);
+        service.run(20);
+        QVERIFY(service.place("b").isHeld);
+    }
+
+    void stoppedCanariesPassTheirTurnOnAndHoldNothingBack()
+    {
+        Service service;
+        for (const char *host : {"a", "b"})
+            service.leave(host, "stopped", ", 'refused': {'/app/shop': {'version': '" + service.stored + "'}}");
+        QCOMPARE(service.next(), "c");
+        service.run(200);
         QCOMPARE(service.next(), "c");
     }
 

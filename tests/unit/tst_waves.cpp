@@ -327,6 +327,49 @@ private Q_SLOTS:
         QVERIFY(placeOf("b2").isPaused);
     }
 
+    void aLatecomerThatCannotWriteOrHasStoppedHoldsNobodyUp()
+    {
+        Sites sites("a1 a2 a3 b1");
+        sites.begin();
+        sites.promote();
+        sites.run(3);
+        const QByteArray waiting = ", 'nesoi_late': {'/app/shop': 'waiting'}";
+        const QByteArray stored = sites.store.find(shop)->time.toUpdatedAt();
+        sites.beat("a2", waiting + ", 'refused': {'/app/shop': {'cause': 'write', 'version': '" + stored + "'}}");
+        sites.beat("a3", waiting);
+        sites.remove(pathOf("/srv/web/a1"));
+        const QByteArray report = "{'nesoi_state': 'stopped', 'reason': 'So it is.', 'labels': ['a'], "
+                                  "'nesoi_late': {'/app/shop': 'trying'}}";
+        sites.write({.document = *parseDocument(pathOf("/srv/web/a1/health"), json(report), {})});
+        Latecomers latecomers(sites.store, sites.isAlive());
+        const TurnPlace place = latecomers.placeOf(shop, pathOf("/srv/web/a3"), sites.now()).value();
+        QCOMPARE(place.refusedBy, "");
+        QCOMPARE(place.batchesAhead, 0U);
+        QCOMPARE(latecomers.placeOf(shop, pathOf("/srv/web/a2"), sites.now()).value().batchesAhead, 1U);
+    }
+
+    void aSlowLatecomerGetsItsTimeUnlessTheRolloutHasATimeout()
+    {
+        using namespace std::chrono_literals;
+        for (const bool hasTimeout : {false, true}) {
+            Sites sites("a1 a2 b1");
+            const std::optional<QByteArray> timeout = hasTimeout ? std::optional<QByteArray>("60") : std::nullopt;
+            sites.start(application("2"), {.bake = "5", .timeout = timeout, .waves = "a,b"});
+            sites.promote();
+            sites.run(3);
+            sites.beat("a1", ", 'nesoi_late': {'/app/shop': 'waiting'}, 'nesoi_start_timeout': 200");
+            sites.beat("a2", ", 'nesoi_late': {'/app/shop': 'waiting'}");
+            Latecomers latecomers(sites.store, sites.isAlive());
+            const auto placeOf = [&](const char *name) {
+                return latecomers.placeOf(shop, pathOf(QByteArray("/srv/web/") + name), sites.now()).value();
+            };
+            QVERIFY(placeOf("a1").timeout == (hasTimeout ? 60s : 200s));
+            QVERIFY(placeOf("a2").timeout == 60s);
+            QVERIFY(placeOf("a2").patience() == (hasTimeout ? 130s : 410s));
+            QVERIFY(placeOf("b1").patience() == 130s);
+        }
+    }
+
     void aReportReplacesTheGuessThatADeletedHostIsRestarting_data()
     {
         QTest::addColumn<QByteArray>("state");

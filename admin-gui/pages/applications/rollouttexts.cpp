@@ -6,6 +6,7 @@
 #include "editing/plan/planeffects.h"
 #include "models/agetext.h"
 #include "models/hostmodel.h"
+#include "models/statustexts.h"
 #include "pages/applications/instancemodel.h"
 #include "pages/applications/proposalreview.h"
 #include "pages/applications/rolloutview.h"
@@ -97,9 +98,10 @@ QString takeBackText(const Rollout &rollout, const InstanceModel &instances)
     // The leader may have seen only that the host was gone. The host knows why.
     const InstanceRow *instance = instances.find(failure.path);
     const bool hasRefused = instance && instance->refusedVersion == rollout.startedAt;
+    const RolloutHost &reason = hasRefused ? instance->refusal : failure;
+    const QString advice = reason.cause.mayBeSlowStart() ? QString(u' ' + StatusTexts::slowStartAdvice()) : QString();
     //: %1: name of a host; %2: a sentence about it, such as "Its check fails since the change."
-    return RolloutView::tr("%1 has failed. %2")
-        .arg(nameOfHostPath(failure.path), instanceFailureText(hasRefused ? instance->refusal : failure));
+    return RolloutView::tr("%1 has failed. %2").arg(nameOfHostPath(failure.path), instanceFailureText(reason)) + advice;
 }
 
 RolloutTexts rolloutStateTexts(const Rollout &rollout, const InstanceModel &instances)

@@ -252,7 +252,7 @@ std::vector<Option> rolloutOptions(CommonOptions &common, RolloutOptions &option
          .checkValue = checkSeconds},
         {.synopsis = "--timeout SECONDS",
          .target = &options.timeout,
-         .help = "How long an instance may take to be healthy with\nthe change. Default: 60",
+         .help = "How long an instance may take to be healthy with\nthe change. Default: 60, or more for slow starts",
          .checkValue = checkSeconds},
         {.synopsis = "--max-unavailable N|N%",
          .target = &options.maxUnavailable,

@@ -3,11 +3,9 @@
 
 #include "rollout/leader/batchgate.h"
 
-#include "common/api/rollouts/rolloutrecord.h"
 #include "instances/instances.h"
 
 #include <algorithm>
-#include <chrono>
 #include <tuple>
 
 namespace nesoi
@@ -16,7 +14,6 @@ namespace nesoi
 namespace
 {
 
-constexpr qint64 gatePatience = std::chrono::microseconds(RolloutRecord::budgetPatience).count();
 constexpr qint64 gateGathering = 200'000; ///< Rollouts that become ready together all ask before one is admitted.
 /// Instances queue again for second trials. A queue that keeps returning to the same length makes no progress.
 constexpr int maxQueueRounds = 20;
@@ -74,16 +71,18 @@ bool BatchGate::admit(const ResourcePath &application, const Hosts &batch, Direc
     std::erase_if(services, [this](const ResourcePath &service) { return !restartBudgetOf(m_store, service); });
     bool isNext = true;
     size_t queued = 0;
+    qint64 patience = 0;
     for (const ResourcePath &service : services) {
         if (!askFor(service, application, direction, ticket))
             isNext = false;
         const ServiceTurns::Activity activity = m_queues.activityOf(service, m_clusterNow);
         queued += activity.trying + (direction == Direction::Forward ? activity.waiting : 0);
+        patience = std::max(patience, maxInterruptionOf(activity.startTimeout));
     }
     if (queued != ticket.queueLength && ++ticket.queueLengths[queued] <= maxQueueRounds)
         ticket.progressAt = m_now;
     ticket.queueLength = queued;
-    if (!isNext || (queued > 0 && m_now < ticket.progressAt + gatePatience))
+    if (!isNext || (queued > 0 && m_now < ticket.progressAt + patience))
         return false;
     for (const ResourcePath &host : batch)
         noteChanging(application, host);
@@ -128,7 +127,7 @@ bool BatchGate::isChangedByOther(const ResourcePath &application, const Resource
         claims != m_claims.end() && std::ranges::any_of(claims->second, changesHost))
         return true;
     const std::optional<Instance> instance = instanceAt(m_store, m_isAlive, host, m_clusterNow);
-    if (!instance || m_clusterNow >= instance->since + gatePatience)
+    if (!instance || m_clusterNow >= instance->since + maxInterruptionOf(instance->startTimeout()))
         return false;
     return std::ranges::any_of(ReportedVersions::parse(instance->attributes()), [&](const auto &entry) {
         const std::optional<TurnState> turn = entry.second.turnState;

@@ -96,7 +96,7 @@ MetricWatch::MetricWatch(const Rollout &rollout, int step, AskMetric ask)
     , m_firstHost(rollout.steps.at(size_t(rollout.step) - 1).front().text())
     , m_bakeOfSteps(std::max(rollout.bake, decisiveReadings * minReadingInterval))
     , m_bake(step == trialStep ? 0 : m_bakeOfSteps)
-    , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
+    , m_timeout(rollout.healthTimeout())
     , m_interval(std::clamp(m_bake / readingsPerBake, minReadingInterval, maxReadingInterval))
 {
     for (const MetricGate &gate : rollout.metrics)

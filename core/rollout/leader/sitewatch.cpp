@@ -20,7 +20,7 @@ SiteWatch::SiteWatch(const Rollout &rollout)
     : m_application(rollout.candidate.path)
     , m_version(rollout.version())
     , m_labels(WaveLabels::parse(rollout.waves.labels))
-    , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
+    , m_timeout(rollout.healthTimeout())
     , m_tolerance(rollout.waves.tolerate.of(rollout.waves.sites.size()))
 {
     if (rollout.waves.isEmpty())

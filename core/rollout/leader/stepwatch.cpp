@@ -50,7 +50,7 @@ StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince, BatchGate &gat
     , m_version(rollout.version())
     , m_step(rollout.step)
     , m_bake(rollout.bake)
-    , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
+    , m_timeout(rollout.healthTimeout())
     , m_maxUnavailable(rollout.maxUnavailable.value_or(InstanceShare()))
     , m_watchedSince(watchedSince)
     , m_gate(&gate)

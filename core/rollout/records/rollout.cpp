@@ -24,11 +24,11 @@ namespace
 
 using JsonType = JsonMember::Type;
 
-constexpr std::array<QByteArrayView, 28> rolloutMembers{
-    "application", "approved_by", "metrics",         "proposal", "bake",        "base",      "base_tag",   "client",
-    "ended_at",    "failure",     "max_unavailable", "now",      "old_clients", "reached",   "reason",     "skipped",
-    "state",       "step",        "steps",           "timeout",  "tolerate",    "tolerated", "turns_step", "unproven",
-    "updated_at",  "urgent",      "version",         "waves"};
+constexpr std::array<QByteArrayView, 29> rolloutMembers{
+    "application", "approved_by", "metrics",         "proposal", "bake",         "base",      "base_tag",   "client",
+    "ended_at",    "failure",     "max_unavailable", "now",      "old_clients",  "reached",   "reason",     "skipped",
+    "state",       "step",        "steps",           "timeout",  "tolerate",     "tolerated", "turns_step", "unproven",
+    "updated_at",  "urgent",      "version",         "waves",    "start_timeout"};
 
 std::optional<qint64> parseRolloutDuration(std::string_view seconds)
 {
@@ -82,6 +82,8 @@ std::optional<Rollout> makeRollout(Document candidate, RolloutState state, const
                     .skipped = fields.skipped,
                     .bake = *bake,
                     .timeout = parseRolloutDuration(fields.timeout),
+                    .startTimeout
+                    = std::max(parseRolloutDuration(fields.startTimeout).value_or(0), Rollout::defaultTimeout),
                     .maxUnavailable = fields.maxUnavailable,
                     .tolerate = fields.tolerate,
                     .tolerated = fields.tolerated,
@@ -175,6 +177,8 @@ Document Rollout::print() const
     setCompact(object, "bake", JsonType::Number, printDuration(bake));
     if (timeout)
         setCompact(object, "timeout", JsonType::Number, printDuration(*timeout));
+    if (startTimeout > defaultTimeout)
+        setCompact(object, "start_timeout", JsonType::Number, printDuration(startTimeout));
     if (maxUnavailable) {
         setString(object, "max_unavailable", toByteArray(maxUnavailable->toText()));
         setString(object, "tolerate", toByteArray(tolerate.toText()));

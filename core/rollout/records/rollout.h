@@ -48,7 +48,8 @@ struct Rollout {
     RolloutSteps steps{};
     std::vector<RolloutHost> skipped{};
     qint64 bake = 0;
-    std::optional<qint64> timeout{};
+    std::optional<qint64> timeout{}; ///< Only if its user has set one; see healthTimeout().
+    qint64 startTimeout = defaultTimeout; ///< The longest Instance::startTimeout() of its hosts at the start.
     /// Of each service in each site. Compat(0.2.0): Nothing if the rollout has no turns; see turnLimitOf().
     std::optional<InstanceShare> maxUnavailable{};
     InstanceShare tolerate{}; ///< How many hosts may fail after the first step.
@@ -80,6 +81,8 @@ struct Rollout {
     {
         return state == RolloutState::Aborted || state == RolloutState::TakenBack;
     }
+    /// Returns how long an instance may take to be healthy with another version.
+    [[nodiscard]] qint64 healthTimeout() const { return timeout.value_or(startTimeout); }
     /// Returns how many hosts its first steps have; by default, all of them.
     [[nodiscard]] size_t hostCount(int firstSteps = maxSteps) const;
     /// Returns how many hosts of a running rollout have had their turn.

@@ -111,7 +111,8 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
              .site = site,
              .hasLabel = !options.label.isEmpty() && std::ranges::count(report->labels, options.label) > 0,
              .isChanged = isRetry ? report->usedVersion != base.time.toUpdatedAt() : change.addInstance(*report, path),
-             .isMaster = isMaster(instance.host->body())});
+             .isMaster = isMaster(instance.host->body()),
+             .startTimeout = instance.startTimeout()});
     }
     const PolicyPointer policy = store.policyOf(candidate.path);
     if (hosts.empty())
@@ -124,6 +125,7 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
     if (auto problem
         = change.changesPatches() ? keepPatchedHosts(change, hosts, plan, options, policy.get()) : std::nullopt)
         return *std::move(problem);
+    plan.startTimeout = std::ranges::max_element(hosts, {}, &PlannedHost::startTimeout)->startTimeout;
     auto steps = planner.divide(hosts);
     if (!steps)
         return steps.error();

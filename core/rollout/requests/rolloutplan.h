@@ -20,6 +20,7 @@ struct RolloutPlan {
     std::vector<QByteArray> oldClients; ///< Rollout::oldClients
     std::vector<QByteArray> unproven; ///< Rollout::unproven
     std::vector<QByteArray> untestedPatches; ///< They change, but none of the hosts tries them.
+    qint64 startTimeout = Rollout::defaultTimeout; ///< Rollout::startTimeout
 };
 
 /// Returns the plan for the hosts that use an application, or the Problem `no-instances` or `bad-query`.

@@ -219,6 +219,7 @@ Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isA
         return plan.error();
     rollout.steps = std::move(plan->steps);
     rollout.waves = std::move(plan->waves);
+    rollout.startTimeout = plan->startTimeout;
     notePinsInRollout(store, *start.base, rollout);
     noteRestartBudgets(store, rollout);
     noteLastInstances(store, isAlive, rollout);

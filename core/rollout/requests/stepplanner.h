@@ -22,6 +22,7 @@ struct PlannedHost {
     bool hasLabel = false;
     bool isChanged = false;
     bool isMaster = false;
+    qint64 startTimeout = 0; ///< Instance::startTimeout()
     double share = 0; ///< Of its service in its site, from 0 to 1, that comes before the middle of this host.
 
     [[nodiscard]] auto group() const { return std::tuple(!hasLabel, !isChanged, isMaster); }

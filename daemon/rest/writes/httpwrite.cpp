@@ -49,7 +49,7 @@ std::optional<ApiWarning> warnOfRefusedBase(const NodeContext &node, const Docum
     if (!counts || counts->workingHash == textHashOf(application.path, application.text))
         return std::nullopt;
     const QByteArray working = HybridTime::fromMicroseconds(counts->workingVersion).toUpdatedAt();
-    QByteArray text = "This change builds on a version that " + QByteArray::number(counts->refused) + " of "
+    QByteArray text = "This change builds on a version that " + QByteArray::number(counts->blaming()) + " of "
         + QByteArray::number(counts->total())
         + " instances have refused. Unless it fixes the cause, it will fail too. ";
     if (counts->workingVersion == 0)
@@ -59,7 +59,7 @@ std::optional<ApiWarning> warnOfRefusedBase(const NodeContext &node, const Docum
             + QByteArray::fromStdString(shortVersionName(counts->workingVersion))
             + (node.store.policyOf(application.path) ? " --rollout" : "");
     const ApiWarning warning = warningOf("refused-base", text)
-                                   .with("count", jsonNumber(counts->refused))
+                                   .with("count", jsonNumber(counts->blaming()))
                                    .with("instances", jsonNumber(counts->total()));
     return counts->workingVersion == 0 ? warning : warning.with("working_version", asStd(working));
 }

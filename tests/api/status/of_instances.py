@@ -59,6 +59,14 @@ class States(InstanceTest):
         self.report("mail/m1", "starting", status=200, duration_ms=29_900)
         self.await_status("service-unhealthy")
 
+    def test_a_slow_start_is_listed_only_after_its_start_timeout(self):
+        self.report("mail/m1", "starting", duration_ms=100_000, nesoi_start_timeout=1000)
+        self.assertEqual(self.entries(), {})
+        self.report("mail/m1", "starting", status=200, duration_ms=999_900, nesoi_start_timeout=1000)
+        self.await_status("service-unhealthy")
+        self.report("mail/m1", "starting", status=200, duration_ms=86_400_000, nesoi_start_timeout=10**15)
+        self.assertEqual(list(self.entries()), ["service-unhealthy"])
+
     def test_a_new_name_replaces_a_crashed_instance_but_a_change_of_a_host_does_not(self):
         self.serve("mail/m1")
         self.report("mail/m2", "crashed", duration_ms=31_000)
@@ -212,6 +220,26 @@ class Blame(InstanceTest):
                        nesoi_turn={"/app/mail": {"version": new, "state": state}})
             advice = self.entries()["version-refused"]["next_step"]
             self.assertEqual(("second trial" in advice, "nesoi undo" in advice), (host == "m1", host == "m2"))
+
+    def test_a_program_that_exits_with_success_blames_no_change(self):
+        self.change(1)
+        using = {"/app/mail": self.change(2)}
+        self.serve("mail/m1", using=using)
+        self.ask("admin", 204, "DELETE", "/srv/mail/m1")
+        self.report("mail/m1", "stopped", using=using, nesoi_unplanned=True)
+        self.assertEqual(self.blamed("service-gone"), (None, None))
+        self.report("mail/m1", "waiting", status=200)
+        self.assertEqual(self.blamed("service-gone"), (None, None))
+
+    def test_a_file_that_cannot_be_written_blames_no_change(self):
+        good, new = self.change(1), self.change(2)
+        self.serve("mail/m2", using={"/app/mail": good}, refused={"/app/mail": {"version": new, "cause": "write"}},
+                   nesoi_late={"/app/mail": "waiting"}, nesoi_turn={"/app/mail": {"version": new, "state": "waiting"}})
+        self.assertEqual(self.blamed("version-refused"), (None, None))
+        self.assertIn("cannot be written on 1 of 1", self.entries()["version-refused"]["summary"])
+        self.serve("mail/m1", using={"/app/mail": good}, refused={"/app/mail": {"version": new, "cause": "exit"}})
+        self.assertEqual(self.blamed("version-refused"), (new, good))
+        self.assertIn("refused by 1 of 2", self.entries()["version-refused"]["summary"])
 
     def test_the_first_change_of_an_outage_is_blamed_until_a_later_one_works(self):
         good, bad = self.change(1), self.change(2)

@@ -165,6 +165,16 @@ class Applications(ResourceTest):
         self.register(self.node, "/srv/shop/web1", self.base, refused=refusal(self.change(), cause="write"))
         self.assertIn("disk", self.await_status("version-refused")["version-refused"]["next_step"])
 
+    def test_a_rollback_after_a_slow_start_says_how_to_give_more_time(self):
+        self.register(self.node, "/srv/shop/web1", self.base, nesoi_start_timeout=210)
+        rollout = self.start(self.node)
+        self.assertEqual(rollout["start_timeout"], 210)
+        self.assertEqual(self.node.get(f"{ROLLOUT}?for=/srv/shop/web1")["start_timeout"], 210)
+        self.register(self.node, "/srv/shop/web1", self.base, refused=refusal(rollout["version"], cause="check"))
+        entry = self.await_status("rollout-rolled-back")["rollout-rolled-back"]
+        self.assertEqual(entry["situation"], "maybe-slow-start")
+        self.assertRegex(entry["next_step"], " --timeout.* --start-timeout")
+
     def test_the_situation_tells_no_more_than_the_details(self):
         self.register(self.node, "/srv/shop/web1", self.base, refused=refusal(self.change(), cause="write"))
         self.assertEqual(self.await_status("version-refused")["version-refused"]["situation"], "write-failing")

@@ -94,7 +94,9 @@ class RollingOut(RolloutTest):
 
     def test_a_silent_host_is_not_called_healthy(self):
         self.report("web1", "web2")
-        self.assertEqual(self.expect(1, "rollout", SHOP, self.file, "--timeout", 1).stdout.splitlines()[1:], [
+        result = self.expect(1, "rollout", SHOP, self.file, "--timeout", 1)
+        self.assertRegex(result.stderr, "slow to start.* --timeout.* --start-timeout")
+        self.assertEqual(result.stdout.splitlines()[1:], [
             "Step 1 of 2: web1 … it has not become healthy with the change within 1 s.",
             "Rolled back. web1 is not back with the old version yet. 1 of 2 instances never got the change."])
 

@@ -21,7 +21,7 @@ constexpr CandidateRule::Duration maxReturnDelay = std::chrono::years(10);
 
 CandidateRule::Duration timeoutOfRollout(const RolloutPart &part)
 {
-    const double seconds = std::strtod(part.timeout.c_str(), nullptr);
+    const double seconds = std::strtod((part.timeout.empty() ? part.startTimeout : part.timeout).c_str(), nullptr);
     const std::chrono::duration<double> timeout(seconds > 0 ? std::min(seconds, 1e6) : defaultRolloutTimeout);
     return std::chrono::duration_cast<CandidateRule::Duration>(timeout);
 }

@@ -62,6 +62,11 @@ public:
     [[nodiscard]] const Row &row() const { return *m_row; }
     [[nodiscard]] const std::string &name() const { return m_name; }
     [[nodiscard]] bool isOfChange() const { return m_row->group == Group::FailedChange; }
+    /// Returns whether a program that only starts slowly can fail with this cause.
+    [[nodiscard]] bool mayBeSlowStart() const
+    {
+        return m_row->kind == Check || m_row->kind == Silent || m_row->kind == Ended;
+    }
     bool operator==(const HostCause &) const = default;
 
 private:

@@ -33,6 +33,7 @@ RolloutPart parseCommonPart(const ConfigValue &object)
             .state = object.at("state").text,
             .step = countMember(object, "step"),
             .timeout = numberMember(object, "timeout"),
+            .startTimeout = numberMember(object, "start_timeout"),
             .returnsNow = flagMember(object, "now")};
 }
 
@@ -59,6 +60,8 @@ std::string RolloutPart::print(std::string_view candidate) const
     object.set("step", jsonNumber(step));
     if (!timeout.empty())
         object.set("timeout", {ConfigValue::Type::Number, timeout});
+    if (!startTimeout.empty())
+        object.set("start_timeout", {ConfigValue::Type::Number, startTimeout});
     object.set("now", jsonBoolean(returnsNow));
     if (seat) {
         ConfigValue place{ConfigValue::Type::Object};
@@ -128,7 +131,7 @@ RolloutSeats::RolloutSeats(const ConfigValue &rollout)
 void RolloutSeats::planBatches(const RolloutRecord &rollout)
 {
     const std::chrono::seconds batchTime = rollout.healthTimeout() + CandidateRule::leaderMargin;
-    m_spareBatches = static_cast<std::size_t>(RolloutRecord::budgetPatience / batchTime) + 1;
+    m_spareBatches = static_cast<std::size_t>(rollout.budgetPatience() / batchTime) + 1;
     for (std::size_t index = 0; index < m_places.size(); ++index) {
         if (const auto service = serviceOfHost(m_places[index].host);
             rollout.restartBudgets.contains(std::string(service)))

@@ -36,6 +36,7 @@ struct RolloutPart {
     std::string state{};
     std::size_t step = 0;
     std::string timeout{}; ///< A JSON number. Empty if the rollout sets none.
+    std::string startTimeout{}; ///< A JSON number. Empty unless instances of the rollout start slowly.
     bool returnsNow = false;
     std::optional<Seat> seat{};
     bool mayTry = false;

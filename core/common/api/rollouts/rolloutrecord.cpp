@@ -34,6 +34,12 @@ std::optional<double> parseRecordNumber(std::string_view text)
     return isValid ? std::optional(number) : std::nullopt;
 }
 
+std::chrono::seconds parseTimeoutOrDefault(std::string_view text)
+{
+    const double seconds = parseRecordNumber(text).value_or(0);
+    return std::chrono::seconds(seconds > 0 ? std::lround(std::clamp(seconds, 1.0, 604800.0)) : defaultRolloutTimeout);
+}
+
 bool isHostPath(std::string_view path)
 {
     constexpr std::string_view prefix = "/srv/";
@@ -91,6 +97,7 @@ RolloutRecord RolloutRecord::read(const ConfigValue &json)
     state.metrics = json.at("metrics").children;
     state.bake = numberMember(json, "bake");
     state.timeout = numberMember(json, "timeout");
+    state.startTimeout = numberMember(json, "start_timeout");
     state.endedAt = stringMember(json, "ended_at");
     return state;
 }
@@ -112,8 +119,12 @@ std::optional<RolloutRecord> RolloutRecord::parse(std::string_view text)
 
 std::chrono::seconds RolloutRecord::healthTimeout() const
 {
-    const double seconds = parseRecordNumber(timeout).value_or(0);
-    return std::chrono::seconds(seconds > 0 ? std::lround(std::clamp(seconds, 1.0, 604800.0)) : defaultRolloutTimeout);
+    return parseTimeoutOrDefault(timeout.empty() ? startTimeout : timeout);
+}
+
+std::chrono::seconds RolloutRecord::budgetPatience() const
+{
+    return 2 * parseTimeoutOrDefault(startTimeout); // For a start that fails, and the way back.
 }
 
 bool RolloutRecord::isAheadOf(const RolloutRecord &other) const

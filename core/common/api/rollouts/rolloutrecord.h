@@ -35,9 +35,6 @@ struct ChangeRecord {
 
 /// What /app/NAME/rollout says.
 struct RolloutRecord : ChangeRecord {
-    /// Under a restart budget, this is how long the turns of another application may take without any progress.
-    static constexpr std::chrono::seconds budgetPatience{120};
-
     std::string version; ///< The time of the start
     RolloutState phase = RolloutState::Running;
     std::size_t step = 1; ///< From 1 to the number of steps
@@ -61,6 +58,7 @@ struct RolloutRecord : ChangeRecord {
     std::vector<ConfigValue> metrics;
     std::string bake; ///< Seconds
     std::string timeout; ///< Seconds; may be empty
+    std::string startTimeout; ///< Seconds; empty unless instances start slowly
     std::string endedAt;
 
     /// Returns nothing if the text is no rollout.
@@ -75,6 +73,8 @@ struct RolloutRecord : ChangeRecord {
     }
     /// Returns how long an instance may take to be healthy with another version.
     [[nodiscard]] std::chrono::seconds healthTimeout() const;
+    /// Returns how long the turns of another application may take without any progress, under a restart budget.
+    [[nodiscard]] std::chrono::seconds budgetPatience() const;
     /// Returns whether this is the same rollout as the other one, and has come further.
     [[nodiscard]] bool isAheadOf(const RolloutRecord &other) const;
     /// Returns the hosts of all steps, without those that have gone during the rollout.

@@ -101,6 +101,7 @@ constexpr auto statusSituations = [] {
         {"returning"},
         {"host-expired", Usual},
         {"write-failed", Usual},
+        {"maybe-slow-start", Usual},
         {"urgent"},
         {"approved"},
         {"blocked-by-revert"},

@@ -101,6 +101,7 @@ enum class StatusSituation : std::uint8_t {
     Returning,
     HostExpired,
     WriteFailed,
+    MaybeSlowStart,
     Urgent,
     Approved,
     BlockedByRevert,

@@ -18,6 +18,7 @@ TurnPlace TurnPlace::parse(const ConfigValue &object)
     };
     TurnPlace place{.version = stringMember(object, "version"),
                     .timeout = duration("timeout_ms"),
+                    .startTimeout = duration("start_timeout_ms"),
                     .bake = duration("bake_ms"),
                     .isPaused = flagMember(object, "paused"),
                     .refusedBy = stringMember(object, "refused_by"),
@@ -37,6 +38,8 @@ std::string TurnPlace::print() const
     ConfigValue object{ConfigValue::Type::Object};
     object.set("version", ConfigValue::string(version));
     object.set("timeout_ms", jsonNumber(timeout.count()));
+    if (startTimeout > timeout)
+        object.set("start_timeout_ms", jsonNumber(startTimeout.count()));
     object.set("bake_ms", jsonNumber(bake.count()));
     object.set("paused", jsonBoolean(isPaused));
     if (batchesAhead)

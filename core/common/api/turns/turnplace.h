@@ -5,6 +5,7 @@
 
 #include "common/values/value.h"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdint>
@@ -35,6 +36,7 @@ struct TurnPlace {
 
     std::string version{}; ///< Of the application
     std::chrono::milliseconds timeout{}; ///< Of its rollout
+    std::chrono::milliseconds startTimeout{}; ///< The longest one in the queue. It matters only above `timeout`.
     std::chrono::milliseconds bake{}; ///< How long a host must be healthy before the next one follows
     std::optional<std::size_t> batchesAhead{}; ///< Nothing unless the host is alive, and says that it is late.
     bool isPaused = false; ///< Another rollout gives turns.
@@ -51,7 +53,10 @@ struct TurnPlace {
     [[nodiscard]] static TurnPlace parse(const ConfigValue &object);
     [[nodiscard]] std::string print() const;
     /// Returns how long a batch can take to start, to fail at the end of its bake, and to start again.
-    [[nodiscard]] std::chrono::milliseconds patience() const { return 2 * timeout + bake + std::chrono::seconds(5); }
+    [[nodiscard]] std::chrono::milliseconds patience() const
+    {
+        return 2 * std::max(timeout, startTimeout) + bake + std::chrono::seconds(5);
+    }
 };
 
 } // namespace nesoi
