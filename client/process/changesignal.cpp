@@ -45,7 +45,7 @@ void ChangeSignal::send()
         m_tree.sendToProgram(m_signal);
     }
     cancel();
-    m_riskEnd = Clock::now() + ProcessTree::maxStopTime; // Also with a handler: that of Java exits.
+    m_riskEnd = Clock::now() + StopOptions::defaultTimeout; // Also with a handler: that of Java exits.
     m_sent();
 }
 

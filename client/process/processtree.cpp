@@ -28,11 +28,6 @@ constexpr auto slowStopTime = 5s;
 constexpr auto flushTime = 1s; ///< For processes that end by themselves after the program, such as `tee`
 constexpr int maxKillRounds = 50;
 
-Clock::duration timeoutOf(const StopOptions &stop)
-{
-    return std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(stop.timeout));
-}
-
 } // namespace
 
 ProcessTree::ProcessTree(EventLoop &loop, StopOptions stop, std::function<void(int)> programEnded,
@@ -182,7 +177,7 @@ void ProcessTree::terminate()
     if (m_terminated.empty() && m_killRounds == 0)
         m_slowStopTimer.start(slowStopTime);
     if (m_stop.timeout > 0)
-        killAfter(timeoutOf(m_stop));
+        killAfter(m_stop.timeoutOrDefault());
     sendToAll(SIGCONT); // A stopped process handles no signal.
     const ProcessTable table;
     for (const pid_t process : m_isProgramRunning ? std::vector{m_keeper.program} : roots(table))
@@ -207,7 +202,7 @@ Clock::duration ProcessTree::trapTime() const
 {
     if (m_stop.signal.number == SIGINT) // Shells expect that their commands get it too, as from Ctrl+C.
         return {};
-    return m_stop.timeout > 0 ? std::min(maxTrapTime, timeoutOf(m_stop) / 2) : maxTrapTime;
+    return std::min<Clock::duration>(maxTrapTime, m_stop.timeoutOrDefault() / 2);
 }
 
 void ProcessTree::terminateNext()
@@ -234,7 +229,7 @@ void ProcessTree::terminateNext()
 void ProcessTree::applyDefaultTimeout(Clock::duration delay)
 {
     if (m_stop.timeout <= 0)
-        killAfter(delay + maxStopTime);
+        killAfter(delay + m_stop.timeoutOrDefault());
 }
 
 /// A time that is already set stays.
@@ -270,7 +265,7 @@ void ProcessTree::reportKill() const
         return;
     }
     std::ostringstream limit;
-    limit << (m_stop.timeout > 0 ? m_stop.timeout : maxStopTime.count()) << " s after SIG" << m_stop.signal.name;
+    limit << std::chrono::duration<double>(m_stop.timeoutOrDefault()).count() << " s after SIG" << m_stop.signal.name;
     log("Some processes of the program did not exit in time, and are being killed. They were still running "
         + limit.str() + ". Give them more time with --stop-timeout, or choose another signal with --stop-signal.");
     m_describeStop((m_isProgramRunning ? "The program was killed " : "Processes of the program were killed ")

@@ -24,8 +24,6 @@ namespace nesoi::client
 class ProcessTree
 {
 public:
-    static constexpr std::chrono::seconds maxStopTime{30}; ///< Without StopOptions::timeout
-
     /// programEnded: called with the exit code of the program. ended: called after that, when no process is left.
     /// describeStop: gets a sentence if a stop is slow or needs a kill, and an empty one if it has ended without a
     /// kill.
@@ -54,7 +52,7 @@ public:
     /// Sends the stop signal to the program, and then to each process whose parent has ended. Kills those that are left
     /// after StopOptions::timeout, if that is set.
     void terminate();
-    /// Without that timeout, kills the processes that are left after this delay and maxStopTime.
+    /// Without that timeout, kills the processes that are left after this delay and its default.
     void applyDefaultTimeout(Clock::duration delay = {});
 
 private:

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <array>
+#include <chrono>
 #include <csignal>
 #include <string_view>
 
@@ -26,8 +27,16 @@ inline constexpr std::array<NamedSignal, 7> stopSignals{{{"TERM", SIGTERM},
 
 /// How `nesoi run` stops its program.
 struct StopOptions {
+    static constexpr std::chrono::seconds defaultTimeout{30}; ///< It does not apply when `nesoi` itself is stopped.
+
     NamedSignal signal = stopSignals.front();
     double timeout = 0; ///< Seconds from the signal to the kill; 0 if the option is missing
+
+    [[nodiscard]] std::chrono::milliseconds timeoutOrDefault() const
+    {
+        const auto given = std::chrono::ceil<std::chrono::milliseconds>(std::chrono::duration<double>(timeout));
+        return timeout > 0 ? given : defaultTimeout;
+    }
 };
 
 } // namespace nesoi::client

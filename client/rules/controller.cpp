@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "rules/controller.h"
+#include "common/api/rollouts/rolloutstate.h"
 
 #include <algorithm>
 #include <cassert>
+#include <csignal>
 #include <utility>
 
 namespace nesoi::client
@@ -18,13 +20,16 @@ namespace
 /// A bad version may have arrived during an outage, which has made the earlier one fail, too.
 constexpr Controller::Duration maxComparisonPause = 5min;
 /// Such a version would outlast a short outage by minutes. So it first stays for this time, which then doubles.
-constexpr Controller::Duration minComparisonPause = 30s;
+constexpr Controller::Duration firstComparisonPause = 30s;
+
+/// Some programs exit with 0 when they dislike a change.
+constexpr Controller::Duration reactionTime = 10s;
 
 } // namespace
 
 Controller::Controller(Options options)
     : m_options(options)
-    , m_trial(options.ttl.value_or(0s), options.fallback)
+    , m_trial(options.ttl.value_or(0s), options.fallback, options.startTimeout)
     , m_reloads({.interrupts = options.notice == Notice::RestartCommand,
                  .hasChecks = options.hasHealthCheck,
                  .fallback = options.hasChild ? Duration() : options.fallback})
@@ -34,6 +39,9 @@ Controller::Controller(Options options)
 Ledger &Controller::addLedger(Ledger::Options options, Ledger::Memory memory)
 {
     options.probation = m_options.fallback;
+    options.startTimeout = m_options.startTimeout;
+    m_trial.remember(memory.habits.starts);
+    m_endsOnPurpose |= memory.habits.endsOnPurpose;
     return m_ledgers.emplace_back(options, std::move(memory));
 }
 
@@ -60,14 +68,9 @@ void Controller::advanceTo(Time now)
         return;
     if (m_trial.isFailing(now) && !isTrying() && skipQueues(false))
         return;
-    if (now >= failsAt().value_or(Time::max())) {
-        m_hasCompared |= m_doubt.has_value();
-        m_doubt.reset();
-        m_trial.setCandidate(nullptr, now);
-        const RefusedVersion failure{HostCause::Check, "The health check has been failing since the change."};
-        if (m_program == Program::Running && !fallBack(failure, now) && isLoaded() && !restoreRotations(failure, now))
-            restore(failure, now);
-    }
+    const bool mayNeedRefused = m_trial.isDown(now) && std::ranges::any_of(m_ledgers, &Ledger::withholdsStored);
+    if (now >= failsAt().value_or(Time::max()) || mayNeedRefused)
+        giveUpChecks(now);
     if (now >= m_comparesAgainAt.value_or(Time::max())) {
         for (Ledger &ledger : m_ledgers) {
             ledger.compareAgain(HostCause::Check);
@@ -75,6 +78,17 @@ void Controller::advanceTo(Time now)
         }
         m_comparesAgainAt.reset();
     }
+}
+
+/// The program will not become healthy with its present versions.
+void Controller::giveUpChecks(Time now)
+{
+    const RefusedVersion failure{HostCause::Check, "The health check has been failing since the change."};
+    m_hasCompared |= m_doubt.has_value();
+    m_doubt.reset();
+    m_trial.setCandidate(nullptr, now);
+    if (m_program == Program::Running && !fallBack(failure, now) && isLoaded() && !restoreRotations(failure, now))
+        restore(failure, now);
 }
 
 /// Returns true if a version that has waited for its turn gets it now.
@@ -205,6 +219,8 @@ Controller::Action Controller::planChange(Files renderings, Duration splay, Time
         return Action::Wait;
     m_program = Program::Running; // It has outlived any signal to exit.
     announce();
+    if (m_options.notice != Notice::None)
+        m_changedAt = now;
     return Action::Announce;
 }
 
@@ -280,6 +296,10 @@ void Controller::started(bool owesReload, Time now)
 {
     assert(m_program == Program::Prepared);
     m_program = Program::Running;
+    if (m_changedAt)
+        m_changedAt = now;
+    if (m_comparesAgainAt) // A slow stop must not use up the time of a restored version.
+        m_comparesAgainAt = std::max(*m_comparesAgainAt, now + m_trial.startLimit());
     m_delivery = owesReload ? Delivery::Written : Delivery::Loaded;
     m_reloads.expectStart(owesReload, now);
     if (!owesReload)
@@ -295,6 +315,8 @@ void Controller::loaded(Time now)
 {
     if (m_options.notice == Notice::None)
         std::ranges::for_each(m_ledgers, &Ledger::leaveUnconfirmed);
+    else
+        m_changedAt = now;
     m_delivery = Delivery::Loaded;
     load(now);
     followTrial(now);
@@ -339,6 +361,10 @@ Controller::ReloadFailure Controller::reloadFailed(const RefusedVersion &failure
 void Controller::beginChecks(bool isJustStarted, Time now)
 {
     m_trial.programStarted(now, isJustStarted);
+    for (Ledger &ledger : m_ledgers) {
+        if (isJustStarted)
+            ledger.beginStart(now);
+    }
     followTrial(now);
 }
 
@@ -361,7 +387,16 @@ Controller::Duration Controller::checked(bool isHealthy, Time now)
     }
     followTrial(now);
     m_reloads.processCheck(isHealthy, now);
-    return m_trial.processCheck(isHealthy, now);
+    const Duration interval = m_trial.processCheck(isHealthy, now);
+    shareHabits();
+    return interval;
+}
+
+/// Each ledger has its own memory, and the next run may use only some of the applications.
+void Controller::shareHabits()
+{
+    for (Ledger &ledger : m_ledgers)
+        ledger.remember({m_options.hasHealthCheck ? m_trial.starts() : TrialRule::Starts(), m_endsOnPurpose});
 }
 
 /// Lets the health checks decide on a candidate, or else on any version that is in doubt.
@@ -373,22 +408,58 @@ void Controller::followTrial(Time now)
             offer && (!watched || (offer->isCandidate() && !watched->isCandidate())))
             watched = std::move(offer);
     }
-    if (m_delivery != Delivery::Announced)
-        m_trial.setCandidate(watched, now);
+    if (m_delivery == Delivery::Announced)
+        return;
+    m_trial.setCandidate(watched, now);
+    const auto hasNewVersion = [](const Ledger &ledger) { return ledger.likelyCause(HostCause::Check) != nullptr; };
+    m_trial.setEarlier(std::ranges::none_of(m_ledgers, hasNewVersion)
+                       && std::ranges::any_of(m_ledgers, &Ledger::hasEarlierVersion));
 }
 
 void Controller::exited(const RefusedVersion &failure, Time now)
 {
     if (m_program != Program::Running)
         return halt(m_program == Program::Restarting ? m_program : Program::Stopping, now);
+    const Exit exit = classifyExit(failure, now);
+    m_changedAt.reset();
+    if (exit == Exit::Terminated)
+        stoppedFromOutside(now);
+    if (exit == Exit::Success) {
+        m_endsOnPurpose = true;
+        shareHabits();
+        for (Ledger &ledger : m_ledgers)
+            ledger.succeed(now);
+    }
+    if (exit != Exit::Failure)
+        return stop(now);
     // A reload may have killed the program, and the failure of its command may already have brought the old files back.
     const bool wasReloading = hasCommand() && !isLoaded() && m_options.fallback > Duration();
     const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
     if (isExplained || fallBack(failure, now) || wasReloading || restoreRotations(failure, now)
         || (failure.exitCode != 0 && skipQueues(!isHealthy())))
-        return restart(now);
+        return halt(failure.exitCode == 0 && isJob() ? Program::Stopping : Program::Restarting, now);
     restore(failure, now);
     stop(now);
+}
+
+Controller::Exit Controller::classifyExit(const RefusedVersion &failure, Time now) const
+{
+    const bool hasRolloutFailed = std::ranges::any_of(m_ledgers, [](const Ledger &ledger) {
+        const Ledger::Entry *entry = ledger.likelyCause(HostCause::Exit);
+        return entry && entry->isOfRollout();
+    });
+    if (hasRolloutFailed)
+        return Exit::Failure;
+    if (failure.exitCode == 128 + SIGTERM)
+        return Exit::Terminated;
+    const auto isUnread = [](const Ledger &ledger) { return ledger.lastConfirmed() != nullptr; };
+    if (isJob() && std::ranges::any_of(m_ledgers, isUnread))
+        return Exit::Unclear;
+    if (failure.exitCode != 0 || (m_options.hasHealthCheck && m_trial.isStarting()))
+        return Exit::Failure;
+    if (m_changedAt && now < *m_changedAt + reactionTime)
+        return isJob() ? Exit::Unclear : Exit::Failure;
+    return m_lastCheck == Check::Failed ? Exit::Unclear : Exit::Success;
 }
 
 /// Blames all candidates, or else all stored versions on trial. Returns false if there is none.
@@ -435,16 +506,32 @@ bool Controller::restoreRotations(const RefusedVersion &failure, Time now)
 /// Call it only if no version is to blame, or two applications would bring each other's refused version back.
 bool Controller::restore(const RefusedVersion &failure, Time now)
 {
+    // A version that was refused for good gets only the time for one start.
+    const bool isLastResort = std::ranges::any_of(m_ledgers, &Ledger::withholdsStored);
+    const Duration firstPause = isLastResort ? m_trial.startLimit() : firstComparisonPause;
     bool hasRestored = false;
     for (Ledger &ledger : m_ledgers)
         hasRestored |= ledger.restore(failure, now);
-    if (hasRestored && !m_comparesAgainAt)
-        m_comparesAgainAt = now + maxComparisonPause;
-    if (hasRestored && std::ranges::any_of(m_ledgers, &Ledger::hasRestoredBadVersion)) {
-        m_comparisonPause = std::clamp(2 * m_comparisonPause, minComparisonPause, maxComparisonPause);
-        m_comparesAgainAt = std::min(*m_comparesAgainAt, now + m_comparisonPause);
-    }
-    return hasRestored;
+    if (!hasRestored)
+        return false;
+    const auto has = [this](bool (Evidence::*matches)() const) {
+        return std::ranges::any_of(m_ledgers, [matches](const Ledger &ledger) { return ledger.hasRestored(matches); });
+    };
+    Duration pause = maxComparisonPause;
+    if (has(&Evidence::isProbablyBad))
+        pause = m_comparisonPause = std::min(std::max(2 * m_comparisonPause, firstPause), maxComparisonPause);
+    if (failure.cause == HostCause::Check && m_trial.isStarting())
+        m_trial.extendStart(has(&Evidence::mayBeSlow));
+    shareHabits();
+    const Time end = now + std::max(pause, m_trial.startLimit());
+    m_comparesAgainAt = std::min(m_comparesAgainAt.value_or(end), end);
+    return true;
+}
+
+void Controller::restart(Time now)
+{
+    m_changedAt = now;
+    halt(Program::Restarting, now);
 }
 
 void Controller::readyToRestart()
@@ -465,15 +552,20 @@ void Controller::askedToExit()
 void Controller::stoppedFromOutside(Time now)
 {
     const RefusedVersion failure{HostCause::Check, "It was stopped while its health check was failing."};
+    if (!isRunning() || isHealthy())
+        return;
     // The next process would wait for a comparison again, and might be stopped as early.
     if (m_doubt && advice() != DoubtAdvice::Keep && now >= m_trial.failsAt().value_or(Time::max()))
         fallBack(failure, now);
+    bool isSecondStop = false;
     for (Ledger &ledger : m_ledgers) {
-        const bool isCanary = ledger.turn().reason() == TurnReason::Budget && ledger.turn().place().isUntried;
-        const Ledger::Entry *entry = ledger.likelyCause(failure.cause);
-        if (isRunning() && !isHealthy() && entry && (entry->isCandidate() || (isCanary && entry->isLate())))
+        if (const Ledger::Entry *entry = ledger.likelyCause(failure.cause); entry && entry->isOfRollout())
             ledger.fallBack(failure, now);
+        else if (m_trial.isOverdue(now))
+            isSecondStop |= ledger.noteStop();
     }
+    if (isSecondStop && !fallBack(failure, now))
+        restore(failure, now);
 }
 
 void Controller::halt(Program next, Time now)
@@ -485,6 +577,12 @@ void Controller::halt(Program next, Time now)
     m_lastCheck = Check::None;
     m_reloads.processCheck(false, now);
     std::ranges::for_each(m_ledgers, &Ledger::stop);
+}
+
+std::optional<std::chrono::seconds> Controller::restartLimit(Duration stopTime) const
+{
+    const auto limit = std::chrono::ceil<std::chrono::seconds>(stopTime + knownStartLimit());
+    return limit.count() > defaultRolloutTimeout ? std::optional(limit) : std::nullopt;
 }
 
 bool Controller::isFallingBack() const

@@ -35,6 +35,7 @@ public:
         bool hasHealthCheck = false; ///< Otherwise each check passes.
         std::optional<std::chrono::seconds> ttl{}; ///< Nothing without a host. Then there are no checks at all.
         Duration fallback{};
+        Duration startTimeout{}; ///< 0 if it is not given
     };
 
     enum class Program {
@@ -81,7 +82,7 @@ public:
     enum class Queue { None, Site, Service };
 
     explicit Controller(Options options);
-    /// Sets the probation. The reference stays valid.
+    /// Sets the times in the options. The reference stays valid.
     Ledger &addLedger(Ledger::Options options, Ledger::Memory memory);
 
     /// isDisplaced: another instance has the host, so the candidates and the turns of that host are not for this one.
@@ -123,9 +124,11 @@ public:
     /// All processes of the program that is Restarting have exited.
     void readyToRestart();
     void askedToExit();
-    /// The program was told to exit. A liveness probe does that, too, so this refuses a candidate that is not healthy.
+    /// The program was told to exit. A liveness probe does that, too. So if the program is not healthy, this refuses
+    /// the candidate of a rollout, and a second time lets it try another stored version.
     void stoppedFromOutside(Time now);
-    void restart(Time now) { halt(Program::Restarting, now); }
+    /// The program is restarted for a change.
+    void restart(Time now);
     void stop(Time now) { halt(Program::Stopping, now); }
 
     [[nodiscard]] Program program() const { return m_program; }
@@ -143,11 +146,16 @@ public:
     [[nodiscard]] bool isFallingBack() const;
     [[nodiscard]] std::optional<DoubtState> doubtState() const;
     [[nodiscard]] DoubtAdvice advice() const { return m_doubt ? m_doubt->advice() : DoubtAdvice::Unheard; }
+    [[nodiscard]] Duration knownStartLimit() const { return m_trial.knownStartLimit(); }
+    /// Returns how long the nodes should wait for a restart, unless their usual time is enough. stopTime: the longest
+    /// time for the drain and the stop.
+    [[nodiscard]] std::optional<std::chrono::seconds> restartLimit(Duration stopTime) const;
     [[nodiscard]] bool isReloadFailing() const { return m_reloads.keepsFailing(); }
 
 private:
     enum class Delivery { Loaded, Written, Announced, Failed };
     enum class Check { None, Failed, Passed };
+    enum class Exit { Failure, Success, Unclear, Terminated };
 
     [[nodiscard]] Action planStart(Files renderings, Time now);
     [[nodiscard]] Action planChange(Files renderings, Duration splay, Time now);
@@ -158,12 +166,17 @@ private:
     bool skipQueues(bool cannotStart);
     [[nodiscard]] const Ledger *doubtedLedger() const;
     [[nodiscard]] std::optional<Time> failsAt() const;
+    void giveUpChecks(Time now);
+    [[nodiscard]] Exit classifyExit(const RefusedVersion &failure, Time now) const;
+    void shareHabits();
     bool fallBack(const RefusedVersion &failure, Time now);
     bool restoreRotations(const RefusedVersion &failure, Time now);
     bool restore(const RefusedVersion &failure, Time now);
     void halt(Program next, Time now);
     [[nodiscard]] Files compareFiles(Files renderings) const;
     [[nodiscard]] std::vector<SharedOffer> wantedVersions() const;
+    /// Returns whether exit code 0 may mean that work is done which must not be repeated.
+    [[nodiscard]] bool isJob() const { return m_endsOnPurpose && !m_options.hasHealthCheck; }
     [[nodiscard]] bool hasCommand() const { return m_options.notice >= Notice::ReloadCommand; }
     [[nodiscard]] bool isWriteDue(Time now) const { return m_writeAt && now >= *m_writeAt; }
 
@@ -177,6 +190,8 @@ private:
     Delivery m_delivery = Delivery::Loaded;
     Check m_firstCheck = Check::None;
     Check m_lastCheck = Check::None;
+    bool m_endsOnPurpose = false; ///< See Ledger::Habits.
+    std::optional<Time> m_changedAt; ///< When the program was last signalled, reloaded or restarted for a change
     std::optional<Time> m_writeAt; ///< Set while a change waits for --splay, or for another attempt
     std::optional<Time> m_comparesAgainAt;
     Duration m_comparisonPause{}; ///< The last one in this outage for a version that is probably bad

@@ -32,11 +32,16 @@ void ReportRule::stopUnasked(std::string reason, Time now)
     m_phase->isUnplanned = true;
 }
 
+void ReportRule::expectStart(Duration limit, Time now)
+{
+    m_slowStartEnd = limit > 3 * m_interval ? now + limit : now;
+}
+
 void ReportRule::checkFailed(const std::string &detail, Time now)
 {
     m_failingSince = m_failingSince.value_or(now);
     // Neither a single failure nor the usual start of a program makes it unhealthy.
-    if (now - *m_failingSince >= (m_passedAt ? m_interval * 9 / 10 : 3 * m_interval))
+    if (now >= m_slowStartEnd && now - *m_failingSince >= (m_passedAt ? m_interval * 9 / 10 : 3 * m_interval))
         m_failure = Report{InstanceState::Unhealthy, detail, *m_failingSince, now};
 }
 
@@ -49,7 +54,7 @@ void ReportRule::checkPassed(Time now)
         ++m_recoveries;
         m_recoveredAt = now;
     }
-    m_passedAt = now;
+    m_passedAt = m_slowStartEnd = now;
     m_failingSince.reset();
     m_failure.reset();
     enter(InstanceState::Serving, {}, now);

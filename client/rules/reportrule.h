@@ -37,6 +37,8 @@ public:
     void enter(InstanceState state, std::string reason, Time now);
     /// The program has exited with 0, although it was not asked to.
     void stopUnasked(std::string reason, Time now);
+    /// The program starts, and is known to need up to this time. Until then, failing checks are no failure.
+    void expectStart(Duration limit, Time now);
     /// A failure lasts until a check passes, even if the program is restarted.
     void checkFailed(const std::string &detail, Time now);
     void checkPassed(Time now);
@@ -58,6 +60,7 @@ private:
     std::optional<Report> m_failure; ///< Set once the checks have failed for long enough
     std::optional<Time> m_failingSince;
     std::optional<Time> m_passedAt;
+    Time m_slowStartEnd;
     std::optional<Time> m_displacedSince;
     bool m_isInterrupted = false;
     int m_recoveries = 0; ///< Number of times that the host has come back, each soon after the one before

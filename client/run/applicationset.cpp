@@ -29,6 +29,12 @@ bool callAll(auto &elements, auto function, const auto &...arguments)
     return result;
 }
 
+Clock::duration longestStopOf(const RunOptions &options)
+{
+    const Clock::duration stop = options.hasProgram() ? options.stop.timeoutOrDefault() : Clock::duration();
+    return toDuration(options.drain) + stop;
+}
+
 } // namespace
 
 ApplicationSet::ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, Controller &controller,
@@ -209,7 +215,8 @@ HostNotes ApplicationSet::notes() const
     using enum InstanceCondition;
     HostNotes notes{.refusals = refusals(),
                     .lateStates = collect(&ApplicationWatch::lateState),
-                    .doubt = m_controller.doubtState()};
+                    .doubt = m_controller.doubtState(),
+                    .restartLimit = m_controller.restartLimit(longestStopOf(m_options))};
     std::string edited = "a template";
     for (const ApplicationWatch &watch : m_watches) {
         notes.waitCauses[watch.path()] = watch.waitCause();

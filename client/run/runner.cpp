@@ -23,7 +23,8 @@ Controller::Options controllerOptionsOf(const RunOptions &options)
             .hasChild = options.hasProgram(),
             .hasHealthCheck = options.hasHealthCheck(),
             .ttl = options.host ? std::optional(1s * options.host->ttl) : std::nullopt,
-            .fallback = toDuration(options.fallback)};
+            .fallback = toDuration(options.fallback),
+            .startTimeout = toDuration(options.startTimeout)};
 }
 
 } // namespace
@@ -167,7 +168,7 @@ void Runner::registerHost(std::vector<std::string> variables, bool isJustStarted
     m_reporter->setUnlisted(false);
     m_controller.beginChecks(isJustStarted, Clock::now());
     publish(true);
-    m_registration->start(std::move(variables));
+    m_registration->start(std::move(variables), m_controller.knownStartLimit());
 }
 
 std::optional<Clock::duration> Runner::letHostExpire()

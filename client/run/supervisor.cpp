@@ -74,7 +74,7 @@ void Supervisor::handleSignal(const signalfd_siginfo &info)
     const bool asksToEnd = signal == SIGINT || signal == SIGQUIT || (isHangUp && !isSignalIgnored(SIGHUP));
     if (asksToEnd) {
         m_controller.askedToExit();
-        m_exitExpectedUntil = Clock::now() + ProcessTree::maxStopTime;
+        m_exitExpectedUntil = Clock::now() + m_options.stop.timeoutOrDefault();
         m_changeSignal.forgetLast();
         m_roleSignal.forgetLast();
     }

@@ -63,7 +63,7 @@ QString explainTurn(const Record &host)
 /// Returns a sentence if the program of a live host had to be killed before its last start.
 QString explainKill(const Record &host)
 {
-    const ConfigValue sentence = parseJsonOrNull(asStd(topLevelMember(host.body(), "nesoi_killed")));
+    const ConfigValue sentence = parseJsonOrNull(asStd(topLevelMember(host.body(), host_attribute::killed)));
     return sentence.type == ConfigValue::Type::String ? shortenDetail("Last restart: " + sentence.text) : QString();
 }
 

@@ -288,14 +288,41 @@ private Q_SLOTS:
         QCOMPARE(peer.good(), "v1");
     }
 
-    void aCanaryThatALivenessProbeStopsHasRefused()
+    void aStopDoesNotMakeACanaryRefuse()
     {
         Peer peer;
         peer.enqueue();
         peer.live(6s, true);
         peer.live(3s, false);
         peer.controller.stoppedFromOutside(peer.now);
-        QCOMPARE(peer.refused(), "v2 check");
+        QCOMPARE(peer.refused(), "none");
+    }
+
+    void aFileThatCannotBeWrittenCostsOnlyTheTurn()
+    {
+        Peer peer;
+        peer.enqueue();
+        for (int attempt = 0; attempt < 3; ++attempt) {
+            for (; peer.wanted() == "v1"; peer.now += 1s)
+                peer.controller.observePlace(peer.ledger, *peer.place, peer.now);
+            peer.failWrite();
+            QCOMPARE(peer.refused(), "v2 write");
+            QCOMPARE(peer.ledger.turnState(), TurnState::Waiting);
+        }
+        peer.live(20s, true);
+        QCOMPARE(peer.refused(), "none");
+        QCOMPARE(peer.ledger.turnState(), TurnState::Passed);
+    }
+
+    void aVersionThatArrivesInAnOutageGetsASecondTrial()
+    {
+        Peer peer;
+        peer.live(2s, false);
+        peer.deliver("v2", "v2");
+        peer.live(9s, false);
+        QCOMPARE(peer.wanted(), "v1");
+        peer.live(20s, true);
+        QCOMPARE(peer.ledger.turnState(), TurnState::Cleared);
     }
 };
 

@@ -144,17 +144,30 @@ private Q_SLOTS:
         }
     }
 
-    void laterFailureOfTheOldVersionKeepsTheRefusal()
+    void laterCrashOfTheOldVersionKeepsTheRefusal()
     {
         Guarded program;
         program.reload("v2");
         program.fail();
         program.check(true);
         QVERIFY(!program.isWatched());
-        QCOMPARE(program.fail("check"), "nothing");
         program.now += 1min;
         QCOMPARE(program.fail(), "nothing");
         QCOMPARE(program.refusedVersion(), "v2");
+    }
+
+    void refusedVersionComesBackIfTheOldOneStopsWorking()
+    {
+        for (const bool works : {true, false}) {
+            Guarded program;
+            program.reload("v2");
+            program.fail();
+            program.check(true);
+            QCOMPARE(program.fail("check"), "restored");
+            program.check(works);
+            program.wait(10s);
+            QCOMPARE(program.wanted(), works ? "v2" : "v1");
+        }
     }
 
     void restoredVersionIsBlamedForItsHealthOnlyAfterASuccess()

@@ -64,6 +64,16 @@ private Q_SLOTS:
         QVERIFY(!instance.rule.report());
     }
 
+    void aStartThatIsKnownToBeSlowIsNoFailure()
+    {
+        Started instance;
+        instance.rule.expectStart(6s, instance.now);
+        instance.check("-----");
+        QVERIFY(instance.reports(State::Starting));
+        instance.check("-");
+        QVERIFY(instance.reports(State::Unhealthy));
+    }
+
     void restartIsReportedAtOnceButHidesNoFailure()
     {
         Started instance;

@@ -45,11 +45,11 @@ private Q_SLOTS:
         QTest::newRow("the last live host of a site is rolled back") << 158;
         QTest::newRow("a version stalls during an outage") << 382;
         QTest::newRow("a rollout begins while a replaced write stalls") << 548;
-        QTest::newRow("an outage acquits a version that has failed before") << 928;
+        QTest::newRow("an outage restores a version that has failed before") << 928;
         QTest::newRow("a write is replaced while its canary returns") << 2344;
         QTest::newRow("a revert meets instances that have missed a rollback") << 3608;
         QTest::newRow("programs keep crashing while no node responds") << 6100;
-        QTest::newRow("an outage acquits a rotation and the bad version after it") << 99400868;
+        QTest::newRow("an outage restores a rotation and the bad version after it") << 99400868;
         QTest::newRow("a rollout waits for many second trials") << 99401345;
         QTest::newRow("half refuse a version while another one restarts") << 99402556;
         QTest::newRow("a canary returns in a site that counts as lost") << 99200036;
@@ -111,13 +111,6 @@ private Q_SLOTS:
         const NamedScript *script = findNamedScript(name);
         const QByteArray violation = violationOf({.setup = script->setup, .named = script}, script->check);
 
-        QEXPECT_FAIL("slow-start", "A slow start counts as a failure.", Abort);
-        QEXPECT_FAIL("grown-start", "A slow start counts as a failure.", Abort);
-        QEXPECT_FAIL("slow-rollout", "A slow start counts as a failure.", Abort);
-        QEXPECT_FAIL("job-after-change", "Exit code 0 counts as a failure.", Abort);
-        QEXPECT_FAIL("recycling-worker", "Exit code 0 counts as a failure.", Abort);
-        QEXPECT_FAIL("full-disk", "A file that cannot be written counts as a failure.", Abort);
-
         QEXPECT_FAIL("held-move", "Only an exit ends a hold.", Abort);
         QEXPECT_FAIL("write-during-deploy", "The budget counts only the restarts of Nesoi.", Abort);
         QEXPECT_FAIL("new-hosts", "Restarts for a template take no turns.", Abort);
@@ -135,7 +128,6 @@ private Q_SLOTS:
             for (const QByteArray &violation : comparison.add({.seed = seed, .setup = Setup::Fallback}))
                 violations.append("seed " + QByteArray::number(seed) + ": " + violation);
         }
-        QEXPECT_FAIL("", "Slow starts and exit code 0 count as failures, and a refusal outlasts a move.", Abort);
         QVERIFY2(violations.isEmpty(), violations.join('\n'));
     }
 
@@ -175,7 +167,6 @@ private Q_SLOTS:
         SystemScenario scenario{.setup = Setup::Fallback, .named = findNamedScript(script), .mutant = mutant};
         QVERIFY(!violationOf(scenario, check).isEmpty());
         scenario.mutant = Mutant::None;
-        QEXPECT_FAIL("success-as-crash", "Exit code 0 counts as a failure.", Abort);
         QCOMPARE(violationOf(scenario, check), QByteArray());
     }
 };

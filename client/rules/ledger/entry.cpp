@@ -44,13 +44,12 @@ VersionState stateAfter(VersionState state, VersionEvent event)
         {PassesTurn, {Healthy}, Ready},
         {PassesProbation, {Loaded, Healthy}, Proven},
         {Fails, {Unverified, Ready, Loaded, Healthy, Restored}, Comparing},
-        {FailsFinally, {Unverified, Ready, Loaded, Healthy, Restored, ComparingAgain}, Refused},
-        {EarlierWorks, {Comparing}, Refused},
-        {EarlierWorks, {ComparingAgain}, Ready},
+        {FailsFinally, {Unverified, Ready, Loaded, Healthy, Restored}, Refused},
+        {EarlierWorks, {Comparing, ComparingAgain}, Refused},
         {EarlierFails, {Comparing, Refused, ComparingAgain}, Restored},
         {KeepsFailing, {Restored}, ComparingAgain},
-        {IsRetried, {Comparing, Restored}, Ready},
-        {StartsOver, {Unverified, Ready, Loaded, Healthy, Refused, Restored, ComparingAgain}, Unverified},
+        {IsRetried, {Comparing, Restored, ComparingAgain}, Ready},
+        {StartsOver, {Unverified, Ready, Loaded, Healthy, Comparing, Refused, Restored, ComparingAgain}, Unverified},
         {IsSetAside, {Comparing, Refused}, OldRefusal},
     };
     return event == IsReplaced ? Replaced : lookUp(rows, state, event);

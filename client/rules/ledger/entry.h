@@ -92,8 +92,14 @@ public:
     [[nodiscard]] bool isRegular() const { return m_origin == VersionOrigin::Store && m_turn == Turn::None; }
     /// Returns whether it is the stored version, and has not passed its turn yet.
     [[nodiscard]] bool isLate() const { return m_turn == Turn::Waiting || m_turn == Turn::Running; }
+    [[nodiscard]] bool isOfRollout() const { return m_origin == VersionOrigin::Rollout; }
     /// Returns whether it can never become regular, so that the program keeps it only while a rollout offers it.
-    [[nodiscard]] bool isCandidate() const { return m_origin == VersionOrigin::Rollout || m_turn == Turn::Overtaken; }
+    [[nodiscard]] bool isCandidate() const { return isOfRollout() || m_turn == Turn::Overtaken; }
+    /// Returns whether its last failure was an exit or a health check, which may have had other causes.
+    [[nodiscard]] bool hasFailedInUse() const
+    {
+        return failure.cause == HostCause::Exit || failure.cause == HostCause::Check;
+    }
 
     SharedOffer offer; ///< A later version with the same content can replace it.
     RefusedVersion failure; ///< The last one

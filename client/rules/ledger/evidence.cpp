@@ -40,4 +40,15 @@ void Evidence::discardFailures()
     m_secondTrials = 0;
 }
 
+bool Evidence::mayBeSlow() const
+{
+    return m_missedStart > Duration() && !mayBeGood() && !m_hasArrivedInOutage && !m_hasLostComparison && m_exits == 0;
+}
+
+bool Evidence::hadUnfairTrial(Duration startTime) const
+{
+    const bool hadTooLittleTime = mayBeSlow() && m_missedStart < 2 * startTime;
+    return hadTooLittleTime || (m_hasArrivedInOutage && !mayBeGood());
+}
+
 } // namespace nesoi::client

@@ -23,11 +23,20 @@ SharedOffer offerWithoutContent(const RefusedVersion &refusal)
         Offer{.configuration = {.version = refusal.version}, .failure = "Its content is unknown."});
 }
 
+/// Returns whether the program must not get the version, unless the earlier one fails.
+bool isRefusal(const LedgerEntry &entry)
+{
+    return entry.state() == VersionState::Refused
+        || (entry.state() == VersionState::Comparing && entry.failure.cause != HostCause::Reload);
+}
+
 } // namespace
 
 Ledger::Ledger(Options options, Memory memory)
     : m_options(options)
     , m_healthyBefore(memory.healthyVersion)
+    , m_stoppedVersion(memory.stoppedVersion)
+    , m_habits(memory.habits)
 {
     if (const std::optional<RefusedVersion> &refusal = memory.candidateRefusal)
         m_entries.emplace_back(offerWithoutContent(*refusal), OldRefusal, VersionOrigin::Rollout, *refusal);
@@ -45,7 +54,7 @@ void Ledger::recall()
 {
     if (!m_memory)
         return;
-    const auto &[versions, refusal, refused, candidateRefusal, healthyVersion] = *m_memory;
+    const std::vector<SharedOffer> &versions = m_memory->versions;
     const auto next = m_entries.begin();
     for (const SharedOffer &offer : versions) {
         const VersionState unproven = offer == versions.back() ? Loaded : Healthy;
@@ -53,9 +62,13 @@ void Ledger::recall()
         if (m_loaded->state() == Healthy)
             evidenceOf(*m_loaded).passedCheck();
     }
-    if (refusal)
-        m_entries.emplace(next, refused ? refused : offerWithoutContent(*refusal), Refused, VersionOrigin::Store,
-                          *refusal);
+    if (const std::optional<RefusedVersion> &refusal = m_memory->refusal) {
+        const SharedOffer offer = m_memory->refused ? m_memory->refused : offerWithoutContent(*refusal);
+        // It is regular now. Without a probation, such a version could not fall back again after it was restored.
+        const VersionState state = m_memory->comparison && m_options.probation > Duration() ? Comparing : Refused;
+        Entry &entry = *m_entries.emplace(next, offer, state, VersionOrigin::Store, *refusal);
+        entry.evidence.missedStart(m_memory->comparison.value_or(std::chrono::seconds()));
+    }
     m_memory.reset();
 }
 
@@ -111,7 +124,7 @@ void Ledger::store(const SharedOffer &offer, TurnReason reason, bool hasOtherPat
 const Ledger::Entry *Ledger::laterRefusalOf(const Offer &offer) const
 {
     return findLast([&](const Entry &entry) {
-        return entry.isRegular() && entry.state() == Refused && entry.offer->version() > offer.version()
+        return entry.isRegular() && isRefusal(entry) && entry.offer->version() > offer.version()
             && !differ(*entry.offer, offer);
     });
 }
@@ -171,7 +184,7 @@ const Ledger::Entry *Ledger::addCopy(const SharedOffer &copy)
 {
     recall();
     const Entry *known = findLast([&](const Entry &entry) {
-        return copy && entry.isRegular() && (isEstablished(entry.state()) || entry.state() == Refused)
+        return copy && entry.isRegular() && (isEstablished(entry.state()) || isRefusal(entry))
             && !differ(*entry.offer, *copy);
     });
     if (known || !copy)
@@ -196,7 +209,9 @@ void Ledger::verified(const std::optional<RefusedVersion> &failure)
 {
     const Entry *entry = entryToVerify();
     assert(entry);
-    if (failure)
+    if (failure && failure->cause == HostCause::Write && entry->isLate())
+        loseTurnUnwritten();
+    else if (failure)
         fail(*entry, entry->isRegular() ? FailsVerification : FailsFinally, *failure);
     else
         accept(*entry, PassesVerification);
@@ -231,8 +246,7 @@ void Ledger::accept(const Entry &entry, VersionEvent event)
 /// A node that is behind sends an older version. That ends no refusal of a newer one.
 void Ledger::supersede(const Entry &entry, const Entry &successor)
 {
-    const bool isRefusal = entry.isCandidate() || entry.state() == Refused;
-    if (!isRefusal || entry.offer->version() <= successor.offer->version())
+    if ((!entry.isCandidate() && !isRefusal(entry)) || entry.offer->version() <= successor.offer->version())
         apply(entry, IsReplaced);
 }
 
@@ -301,6 +315,14 @@ const Ledger::Entry *Ledger::wantedEntry() const
     const bool isPending = stored && stored->state() == Unverified
         && (stored->isRegular() || replacesBase || m_writtenOffer->version() < m_stored->version());
     return isPending || m_base > m_stored->version() ? m_written : goodEntry();
+}
+
+bool Ledger::wantsEarlierContent() const
+{
+    const Entry *entry = wantedEntry();
+    const std::vector<SharedOffer> kept = memory().versions;
+    return entry->state() == Restored || (!kept.empty() && entry->offer == kept.front())
+        || (m_written && entry->offer->version() < m_writtenOffer->version());
 }
 
 const Ledger::Entry *Ledger::goodEntry() const

@@ -6,6 +6,7 @@
 #include "base/offer.h"
 #include "rules/ledger/entry.h"
 #include "rules/ledger/turnrule.h"
+#include "rules/trialrule.h"
 
 #include <algorithm>
 #include <chrono>
@@ -35,6 +36,7 @@ public:
         bool verifies = false; ///< New content must be verified or rendered before it is accepted.
         bool waitsForStart = false; ///< A running program gets no changes, because it has only variables.
         Duration probation{}; ///< With 0, a stored version is proven as soon as it is loaded.
+        Duration startTimeout{}; ///< 0 if it is not given
         bool hasPeers = false; ///< The instance can take turns with the others of its service.
         std::size_t lot = 0; ///< See TurnRule::losePatience().
     };
@@ -45,6 +47,14 @@ public:
         Entry to;
     };
 
+    /// What is known of the program, whatever its version.
+    struct Habits {
+        TrialRule::Starts starts{};
+        bool endsOnPurpose = false; ///< It has succeeded with exit code 0, as a job does.
+
+        bool operator==(const Habits &) const = default;
+    };
+
     /// What the next start of `nesoi run` needs.
     struct Memory {
         std::vector<SharedOffer> versions{}; ///< The proven one, and up to two later ones on probation
@@ -52,6 +62,10 @@ public:
         SharedOffer refused{}; ///< Its content, if that is known
         std::optional<RefusedVersion> candidateRefusal{};
         std::string healthyVersion{}; ///< It is not proven, but one failure is not enough to blame it.
+        /// Set while `refusal` is only Comparing. The value is Evidence::missedStartTime().
+        std::optional<std::chrono::seconds> comparison{};
+        std::string stoppedVersion{}; ///< See noteStop().
+        Habits habits{};
 
         bool operator==(const Memory &) const = default;
     };
@@ -80,7 +94,8 @@ public:
 
     /// toVerify() has passed, or has this failure.
     void verified(const std::optional<RefusedVersion> &failure);
-    /// A file with wanted() cannot be written. That refuses a candidate, but a stored version stays wanted.
+    /// A file with wanted() cannot be written. That refuses a candidate. A late version waits for another turn, and a
+    /// regular one stays wanted.
     void writeFailed();
     /// The first write has failed, and the files still have this. The program may start with it unless it is refused.
     void keepFiles(const SharedOffer &copy);
@@ -102,10 +117,18 @@ public:
     /// Nothing tells the program of what is written. Call it before load().
     void leaveUnconfirmed();
     void confirm() { m_lastConfirmed.reset(); }
+    /// The program has started, and its health checks begin.
+    void beginStart(Time now) { m_startingSince = now; }
     void check(bool isHealthy, Time now);
     /// A check has passed. isChecked: it says more than that the program is running.
     void noteHealth(bool isChecked, Time now);
+    /// The program has done its work and exited, which proves the version that it has had.
+    void succeed(Time now);
+    /// Something else stops the failing program. Returns true if another version is worth a trial. A new one is
+    /// given up only at its second stop without any health in between.
+    [[nodiscard]] bool noteStop();
     void stop() { m_loadedAt.reset(); }
+    void remember(Habits habits) { m_habits = habits; }
     /// Call it at each failure, before likelyCause().
     void noteFailure(const HostCause &cause, Time now);
     /// Blames likelyCause(), so that another version is wanted. Returns false if there is none to return to.
@@ -129,6 +152,8 @@ public:
     [[nodiscard]] const SharedOffer &written() const { return m_writtenOffer; }
     /// Returns whether wanted() differs from written() for the program.
     [[nodiscard]] bool hasChanged() const { return !m_written || differ(*wanted(), *m_writtenOffer); }
+    /// Returns whether the program returns to wanted(), which it has had before. That must work on a full disk, too.
+    [[nodiscard]] bool wantsEarlierContent() const;
     /// Returns whether two versions differ for the program.
     [[nodiscard]] bool differ(const Offer &a, const Offer &b) const;
     /// Returns whether written() is a candidate or late, and has not failed.
@@ -170,8 +195,12 @@ public:
     [[nodiscard]] bool hasReturnedFromReload() const;
     /// Returns whether the program has fallen back to other secrets than those with which it has last been healthy.
     [[nodiscard]] bool hasLeftRotation(const HostCause &cause) const;
-    /// Returns whether only the failure of the earlier version speaks for one that is probably bad.
-    [[nodiscard]] bool hasRestoredBadVersion() const;
+    /// Returns whether a version with this kind of evidence is Restored after failed health checks.
+    [[nodiscard]] bool hasRestored(bool (Evidence::*matches)() const) const;
+    /// Returns whether the program has an earlier version because the stored one has failed. A change of its
+    /// surroundings, such as a database that moves, can reverse that.
+    [[nodiscard]] bool withholdsStored() const;
+    [[nodiscard]] bool hasEarlierVersion() const { return isReturning() || withholdsStored(); }
     /// Leaves out the wait for advice, which concerns all applications.
     [[nodiscard]] std::optional<DoubtState> doubtState() const;
 
@@ -187,8 +216,12 @@ private:
     void keepResult(const Entry &entry);
     void enqueue(const Entry &entry);
     void beginTurn();
+    void loseTurn();
+    void loseTurnUnwritten();
+    void passTurn();
     void settleTurn();
-    void concludeComparison(const Entry &entry);
+    void concludeComparison(const Entry &entry, Time now);
+    void prove();
     void accept(const Entry &entry, VersionEvent event);
     void supersede(const Entry &entry, const Entry &successor);
     void settle();
@@ -209,6 +242,8 @@ private:
     [[nodiscard]] bool needsSecondFailure(const Entry &entry) const;
     [[nodiscard]] bool needsSecondTrial(const Entry &entry) const;
     [[nodiscard]] bool mayBeginTurn() const;
+    [[nodiscard]] bool isUnwritable() const;
+    [[nodiscard]] Duration secondTrialTime() const;
     [[nodiscard]] bool isReported(const Entry &entry) const;
     [[nodiscard]] SharedOffer storedAsCandidate() const;
     [[nodiscard]] static SharedOffer offerOf(const Entry *entry) { return entry ? entry->offer : nullptr; }
@@ -225,6 +260,8 @@ private:
     std::vector<Transition> m_transitions;
     std::optional<Memory> m_memory; ///< Of the last run, until the nodes have had their chance to replace it
     std::string m_healthyBefore; ///< Its Memory::healthyVersion
+    std::string m_stoppedVersion;
+    Habits m_habits;
 
     // What the nodes have said
     SharedOffer m_stored;
@@ -246,6 +283,8 @@ private:
     std::optional<Time> m_loadedAt; ///< The start of the trial of m_loaded; nothing while the program is stopped
     Time m_contentSince; ///< When the running program has got the content of m_loaded
     bool m_hasStartedWithIt = false;
+    std::optional<Time> m_startingSince; ///< Until the first health check passes
+    bool m_isFailing = false; ///< The program has been healthy since its start, but not at the last check.
     const Entry *m_replacedCandidate = nullptr; ///< A program does not say when it has stopped using it.
     Time m_replacedAt;
 };

@@ -23,9 +23,9 @@ bool hasFailedReload(const Ledger::Entry &entry, VersionState state)
 }
 
 /// Returns whether the failure is one of the program, which no verification would find again.
-bool isOfProgram(const RefusedVersion &failure)
+bool hasFailedInProgram(const Ledger::Entry &entry)
 {
-    return failure.cause == HostCause::Exit || failure.cause == HostCause::Check || failure.cause == HostCause::Reload;
+    return entry.hasFailedInUse() || entry.failure.cause == HostCause::Reload;
 }
 
 /// Returns whether the earlier version has failed in the same way. An exit always counts.
@@ -53,7 +53,8 @@ void Ledger::write(const SharedOffer &offer, Time now)
     }
     m_written = wantedEntry();
     m_writtenOffer = offer;
-    m_unwritable.reset();
+    if (m_unwritable && offer->version() >= m_unwritable->version())
+        m_unwritable.reset();
     for (const Entry *earlier : storedBefore(*m_written)) {
         if (isUsable(earlier->state()) && !isEstablished(earlier->state()) && earlier != m_loaded)
             apply(*earlier, IsReplaced); // The program has never had it, so it cannot return to it.
@@ -63,10 +64,12 @@ void Ledger::write(const SharedOffer &offer, Time now)
 
 void Ledger::writeFailed()
 {
-    if (const Entry *entry = wantedEntry(); entry->isRegular())
-        m_unwritable = entry->offer;
-    else
+    if (const Entry *entry = wantedEntry(); entry->isCandidate())
         fail(*entry, FailsFinally, {HostCause::Write, "The file cannot be written."});
+    else if (entry->isLate())
+        loseTurnUnwritten();
+    else if (entry->offer == m_stored)
+        m_unwritable = m_stored;
     settle();
 }
 
@@ -100,6 +103,8 @@ void Ledger::load(Time now)
     const bool isRenamed = m_loaded && !differ(*m_loadedOffer, *m_writtenOffer);
     if (isRenamed)
         evidenceOf(*m_written).inherit(m_loaded->evidence);
+    else if (m_isFailing)
+        evidenceOf(*m_written).arrivedInOutage();
     if (isStart || !isRenamed) {
         m_contentSince = now;
         m_hasStartedWithIt = isStart;
@@ -133,37 +138,71 @@ void Ledger::check(bool isHealthy, Time now)
     advanceTo(now);
     if (!m_loaded)
         return;
+    m_isFailing = !isHealthy && !m_startingSince;
+    if (isHealthy && m_stoppedVersion <= usedVersion()) // A later version may still wait for its next turn.
+        m_stoppedVersion.clear();
     if (isHealthy && (m_loaded->state() == Loaded || m_loaded->state() == Restored))
         apply(*m_loaded, PassesCheck);
     else if (!isHealthy && m_loaded->state() == Healthy)
         apply(*m_loaded, FailsCheck);
     for (const Entry &entry : m_entries) {
         if (isHealthy && awaitsCheck(entry) && isUsable(m_loaded->state()))
-            concludeComparison(entry);
+            concludeComparison(entry, now);
     }
-    if (m_turn.processCheck(m_loaded->isLate() && m_loaded->state() == Healthy, now)) {
-        positionOf(*m_loaded)->offer = m_stored;
-        apply(*m_loaded, TurnEvent::Passes);
-        accept(*m_loaded, PassesTurn);
-    }
+    if (isHealthy)
+        m_startingSince.reset();
+    if (m_turn.processCheck(m_loaded->isLate() && m_loaded->state() == Healthy, now))
+        passTurn();
     advanceTo(now);
 }
 
 /// The program is healthy with an earlier version than this one.
-void Ledger::concludeComparison(const Entry &entry)
+void Ledger::concludeComparison(const Entry &entry, Time now)
 {
+    const Duration startTime = now - m_startingSince.value_or(now);
+    const Duration unexpectedTime = startTime > m_options.startTimeout ? startTime : Duration();
+    const bool provesNothing = !entry.evidence.hasLostComparison()
+        && (entry.state() == ComparingAgain || entry.evidence.hadUnfairTrial(unexpectedTime));
     evidenceOf(entry).lostComparison();
-    // Trials in which both versions have failed prove nothing. But the instance serves now, so the next one needs a
-    // turn.
-    if (entry.state() == ComparingAgain && entry.isLate() && m_turn.reason() == TurnReason::Budget) {
-        m_turn = TurnRule(TurnReason::Budget);
-        return enqueue(entry);
-    }
-    if (entry.state() != ComparingAgain || !m_options.hasPeers || m_options.probation == Duration()
-        || &entry != storedEntry())
+    if (!provesNothing)
         return apply(entry, EarlierWorks);
-    evidenceOf(entry).discardFailures();
-    apply(entry, FailsFinally);
+    // The version gets another trial. But the instance serves now, so that needs a turn if it has peers.
+    if (entry.isLate() && m_turn.reason() == TurnReason::Budget) {
+        m_turn = TurnRule(TurnReason::Budget);
+        enqueue(entry);
+    } else if (m_options.hasPeers && m_options.probation > Duration() && &entry == storedEntry()) {
+        evidenceOf(entry).discardFailures();
+        apply(entry, EarlierWorks);
+    } else {
+        apply(entry, IsRetried);
+    }
+}
+
+void Ledger::succeed(Time now)
+{
+    if (!m_loaded || m_lastConfirmed) // The program may not have read the last one.
+        return;
+    check(true, now);
+    if (m_loaded->isLate() && m_loaded->state() == Healthy)
+        passTurn();
+    if (m_loaded->state() == Ready)
+        apply(*m_loaded, IsLoaded);
+    const bool isOnProbation = m_loaded->state() == Loaded || m_loaded->state() == Healthy;
+    if (m_loaded->isRegular() && isOnProbation && !m_loaded->offer->version().empty())
+        prove();
+    settle();
+}
+
+bool Ledger::noteStop()
+{
+    const Entry *entry = likelyCause(HostCause::Check);
+    if (!entry) // In doubt, the stored version is better than an earlier one.
+        return hasEarlierVersion();
+    if (entry->evidence.mayBeGood())
+        return false;
+    const bool isSecond = !m_stoppedVersion.empty() && m_stoppedVersion == usedVersion();
+    m_stoppedVersion = isSecond ? std::string() : usedVersion();
+    return isSecond;
 }
 
 void Ledger::noteHealth(bool isChecked, Time now)
@@ -187,14 +226,19 @@ std::optional<Ledger::Time> Ledger::probationEnd() const
 
 void Ledger::advanceTo(Time now)
 {
-    if (const std::optional<Time> end = probationEnd(); end && now >= *end) {
-        for (const Entry *earlier : storedBefore(*m_loaded))
-            supersede(*earlier, *m_loaded);
-        apply(*m_loaded, PassesProbation);
-    }
+    if (const std::optional<Time> end = probationEnd(); end && now >= *end)
+        prove();
     if (now >= m_replacedAt + maxReloadTime)
         m_replacedCandidate = nullptr;
     settle();
+}
+
+/// Ends the probation of the loaded version.
+void Ledger::prove()
+{
+    for (const Entry *earlier : storedBefore(*m_loaded))
+        supersede(*earlier, *m_loaded);
+    apply(*m_loaded, PassesProbation);
 }
 
 SharedOffer Ledger::watched() const
@@ -212,6 +256,17 @@ bool Ledger::isFallingBack() const
 bool Ledger::isReturning() const
 {
     return findLast([this](const Entry &entry) { return dependsOnEarlier(entry); }) && m_loaded
+        && isUsable(m_loaded->state());
+}
+
+bool Ledger::withholdsStored() const
+{
+    const Entry *stored = storedEntry();
+    if (!stored || stored->state() != Refused || m_options.probation == Duration() || !m_stored->failure.empty())
+        return false;
+    const bool isCanary
+        = stored->isLate() && stored->evidence.secondTrials() == 0; // Its refusal may hold a write back.
+    return stored->hasFailedInUse() && !isCanary && !needsSecondTrial(*stored) && m_loaded
         && isUsable(m_loaded->state());
 }
 
@@ -265,6 +320,8 @@ bool Ledger::fallBack(const RefusedVersion &failure, Time now)
         return false;
     if (failure.cause == HostCause::Exit)
         evidenceOf(*entry).exited(now);
+    else if (failure.cause == HostCause::Check && m_startingSince)
+        evidenceOf(*entry).missedStart(now - *m_startingSince);
     if (entry->turn() == Turn::Waiting) // The program still has it from its last turn.
         apply(*entry, TurnEvent::Begins);
     fail(*entry, entry->isCandidate() && failure.cause != HostCause::Reload ? FailsFinally : Fails, failure);
@@ -291,16 +348,17 @@ void Ledger::fail(const Entry &entry, VersionEvent event, RefusedVersion failure
 
 bool Ledger::restore(const RefusedVersion &failure, Time now)
 {
-    bool hasRestored = false;
+    const Entry *lastResort = withholdsStored() && !isReturning() ? storedEntry() : nullptr;
+    bool isAnyRestored = false;
     for (const Entry &entry : m_entries) {
         // Without --fallback, only a late version is refused for an exit or a health check.
         const bool wasLate = m_options.probation == Duration() && entry.failure.cause != HostCause::Reload;
         const Duration patience = wasLate ? std::chrono::seconds(defaultRolloutTimeout) : m_options.probation;
-        const bool isEarlyExit = failure.cause == HostCause::Exit && m_loadedAt && now < *m_loadedAt + patience;
-        const bool isCleared = failure.cause == HostCause::Reload
-            ? hasFailedReload(entry, Comparing)
-            : (dependsOnEarlier(entry) && isReturning()) || isEarlyExit;
-        if (!isCleared || entry.isCandidate() || !isOfProgram(entry.failure)
+        const bool isEarly = m_startingSince || (m_loadedAt && now < *m_loadedAt + patience);
+        const bool isCleared = failure.cause == HostCause::Reload ? hasFailedReload(entry, Comparing)
+                                                                  : (dependsOnEarlier(entry) && isReturning())
+                || (failure.cause == HostCause::Exit ? isEarly : &entry == lastResort);
+        if (!isCleared || entry.isCandidate() || !hasFailedInProgram(entry)
             || (failure.cause == HostCause::Check && entry.evidence.isResting(now)) || !hasFailed(entry.state())
             || isUsable(entry.state()))
             continue;
@@ -308,15 +366,15 @@ bool Ledger::restore(const RefusedVersion &failure, Time now)
             = entry.offer->failure.empty() && (!m_stored || entry.offer->version() <= m_stored->version());
         positionOf(entry)->failure.cause = failure.cause;
         apply(entry, isAvailable ? EarlierFails : IsReplaced);
-        hasRestored = true;
+        isAnyRestored = true;
     }
     // A version in between stays a fallback. It may be the last good one whose password is valid.
-    for (const Entry *earlier : hasRestored &&good() ? storedBefore(*goodEntry()) : std::vector<const Entry *>()) {
+    for (const Entry *earlier : isAnyRestored &&good() ? storedBefore(*goodEntry()) : std::vector<const Entry *>()) {
         if (earlier->state() == Restored && earlier->evidence.mayBeGood())
             apply(*earlier, PassesCheck);
     }
     settle();
-    return hasRestored;
+    return isAnyRestored;
 }
 
 bool Ledger::hasReturnedFromReload() const
@@ -344,11 +402,11 @@ bool Ledger::hasLeftRotation(const HostCause &cause) const
            });
 }
 
-bool Ledger::hasRestoredBadVersion() const
+bool Ledger::hasRestored(bool (Evidence::*matches)() const) const
 {
-    return m_options.hasPeers && findLast([](const Entry &entry) {
-               return isRestoredAfter(entry, HostCause::Check) && entry.evidence.isProbablyBad();
-           });
+    return findLast([matches](const Entry &entry) {
+        return isRestoredAfter(entry, HostCause::Check) && (entry.evidence.*matches)();
+    });
 }
 
 void Ledger::compareAgain(HostCause::Kind cause)
@@ -364,13 +422,13 @@ bool Ledger::canStart() const
 {
     if (!m_written)
         return m_options.content == Content::OnlyTemplates;
-    return isUsable(m_written->state()) || !isOfProgram(m_written->failure);
+    return isUsable(m_written->state()) || !hasFailedInProgram(*m_written);
 }
 
 std::optional<RefusedVersion> Ledger::refusal() const
 {
     std::optional<RefusedVersion> last;
-    if (m_unwritable && m_unwritable == m_stored && m_unwritable == good())
+    if (isUnwritable())
         last = {HostCause::Write, "The file cannot be written.", m_stored->version()};
     for (const Entry &entry : m_entries) {
         if (isReported(entry) && (!last || last->version <= entry.failure.version))
@@ -378,6 +436,12 @@ std::optional<RefusedVersion> Ledger::refusal() const
     }
     const bool isOvertaken = last && isTrying() && last->version < m_writtenOffer->version();
     return isOvertaken ? std::nullopt : last;
+}
+
+/// Returns whether the last attempt to write the stored version has failed.
+bool Ledger::isUnwritable() const
+{
+    return m_unwritable && m_unwritable == m_stored && (m_unwritable == good() || lateState());
 }
 
 bool Ledger::isReported(const Entry &entry) const
@@ -416,6 +480,8 @@ std::vector<SharedOffer> Ledger::fallbacks() const
 Ledger::Memory Ledger::memory() const
 {
     Memory memory = m_memory.value_or(Memory());
+    memory.stoppedVersion = m_stoppedVersion;
+    memory.habits = m_habits;
     if (storedVersion() < m_healthyBefore) // No node has sent that version in this run.
         memory.healthyVersion = m_healthyBefore;
     for (const Entry &entry : m_entries) {
@@ -430,13 +496,15 @@ Ledger::Memory Ledger::memory() const
             && (needsSecondFailure(entry) || (entry.evidence.secondTrials() > 0 && !isReported(entry))))
             memory.healthyVersion = std::max(memory.healthyVersion, entry.offer->version());
         const bool isRefused = isReported(entry) || entry.state() == Refused || entry.state() == OldRefusal;
-        if (!isRefused || !isOfProgram(entry.failure))
+        if (!isRefused || !hasFailedInProgram(entry))
             continue;
         if (entry.isCandidate()) {
             memory.candidateRefusal = entry.failure;
         } else if (!memory.refusal || memory.refusal->version < entry.failure.version) {
             memory.refusal = entry.failure;
             memory.refused = entry.isLate() ? m_stored : entry.offer;
+            const auto waited = std::chrono::ceil<std::chrono::seconds>(entry.evidence.missedStartTime());
+            memory.comparison = entry.state() == Comparing ? std::optional(waited) : std::nullopt;
         }
     }
     return memory;

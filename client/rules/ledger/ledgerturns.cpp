@@ -28,7 +28,7 @@ void Ledger::shareTurn(bool hasJustBegun)
 
 bool Ledger::skipQueue(bool cannotStart)
 {
-    if (!mayBeginTurn() || !m_turn.skipQueue(cannotStart))
+    if (!mayBeginTurn() || isUnwritable() || !m_turn.skipQueue(cannotStart))
         return false;
     beginTurn();
     return true;
@@ -67,22 +67,46 @@ void Ledger::beginTurn()
     settle();
 }
 
+void Ledger::loseTurn()
+{
+    const Entry &stored = *storedEntry();
+    enqueue(stored);
+    m_turn = TurnRule(m_turn.reason(), stored.evidence.secondTrials() > 0 ? secondTrialTime() : Duration());
+}
+
+/// The nodes let the other instances go first while the host reports the failed write.
+void Ledger::loseTurnUnwritten()
+{
+    m_unwritable = m_stored;
+    loseTurn();
+}
+
+void Ledger::passTurn()
+{
+    m_turn.pass();
+    positionOf(*m_loaded)->offer = m_stored;
+    apply(*m_loaded, TurnEvent::Passes);
+    accept(*m_loaded, PassesTurn);
+}
+
 /// Puts the stored version back into the queue if a rollout has taken its turn, or if it needs a second trial.
 void Ledger::settleTurn()
 {
     const Entry *stored = storedEntry();
     if (!stored)
         return;
-    // A second trial must outlast the time after which the version has failed.
-    const Duration bake = std::min(stored->evidence.healthyFor() * 3 / 2, m_options.probation);
     const bool isQueued = m_turn.reason() == TurnReason::Retrial && m_turn.state() != LateState::Trying;
-    if (stored->state() == Refused && needsSecondTrial(*stored) && !isQueued) {
-        m_turn = TurnRule(TurnReason::Retrial, bake);
-    } else if (stored->turn() == Turn::Running && (stored->state() == Unverified || isUsable(stored->state()))
-               && candidateEntry() != stored) {
-        enqueue(*stored);
-        m_turn = TurnRule(m_turn.reason(), stored->evidence.secondTrials() > 0 ? bake : Duration());
-    }
+    const bool isOpen = stored->state() == Unverified || isUsable(stored->state());
+    if (stored->state() == Refused && needsSecondTrial(*stored) && !isQueued)
+        m_turn = TurnRule(TurnReason::Retrial, secondTrialTime());
+    else if (stored->turn() == Turn::Running && isOpen && candidateEntry() != stored)
+        loseTurn();
+}
+
+/// A second trial must outlast the time after which the version has failed.
+Ledger::Duration Ledger::secondTrialTime() const
+{
+    return std::min(storedEntry()->evidence.healthyFor() * 3 / 2, m_options.probation);
 }
 
 /// As a candidate, the version is rolled back if the program fails, even without --fallback.
@@ -109,8 +133,7 @@ bool Ledger::needsSecondFailure(const Entry &entry) const
 bool Ledger::needsSecondTrial(const Entry &entry) const
 {
     return (entry.state() == Comparing || entry.state() == Refused) && needsSecondFailure(entry)
-        && (entry.failure.cause == HostCause::Exit || entry.failure.cause == HostCause::Check)
-        && &entry == storedEntry() && m_stored->failure.empty();
+        && entry.hasFailedInUse() && &entry == storedEntry() && m_stored->failure.empty();
 }
 
 std::string Ledger::awaitedVersion() const

@@ -75,9 +75,7 @@ bool TurnRule::processCheck(bool isHealthyWithVersion, Time now)
 {
     m_healthySince = isHealthyWithVersion ? std::optional(m_healthySince.value_or(now)) : std::nullopt;
     const auto bake = std::max<Time::duration>(m_place.bake, m_place.isUntried ? m_ownBake : Time::duration());
-    const bool passes = m_healthySince && now >= *m_healthySince + bake;
-    m_hasPassed |= passes;
-    return passes;
+    return m_healthySince && now >= *m_healthySince + bake;
 }
 
 std::chrono::seconds TurnRule::pause() const

@@ -42,8 +42,9 @@ public:
     /// Returns true if the trial begins because no node has given a place for too long. lot: stands in for
     /// TurnPlace::batchesAhead if that is unknown.
     [[nodiscard]] bool losePatience(std::size_t lot, Time now);
-    /// Call it at each health check during the trial. Returns true if the version has passed.
+    /// Call it at each health check during the trial. Returns true if the version has been healthy for long enough.
     [[nodiscard]] bool processCheck(bool isHealthyWithVersion, Time now);
+    void pass() { m_hasPassed = true; }
 
     [[nodiscard]] TurnReason reason() const { return m_reason; }
     [[nodiscard]] bool hasPassed() const { return m_hasPassed; }

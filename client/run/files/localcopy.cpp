@@ -4,6 +4,8 @@
 #include "run/files/localcopy.h"
 #include "base/output.h"
 
+#include <chrono>
+#include <cstdlib>
 #include <filesystem>
 #include <optional>
 #include <span>
@@ -39,6 +41,13 @@ std::string documentOf(const SharedOffer &offer)
     const DecodedText decoded = decodeText(content.bytes);
     const ConfigFile file{content.format, decoded.encoding, decoded.text};
     return printCompact(jsonObject({{"config", content.values}, {"config_file", file.toMember(content.values)}}));
+}
+
+/// Returns 0 unless the value is a plausible time for a start.
+std::chrono::seconds secondsIn(const ConfigValue &value)
+{
+    const std::chrono::seconds time(std::strtoll(value.text.c_str(), nullptr, 10));
+    return time.count() > 0 && time <= std::chrono::days(1) ? time : std::chrono::seconds();
 }
 
 } // namespace
@@ -95,6 +104,11 @@ Ledger::Memory LocalCopy::readMemory()
     if (const ConfigValue *refusal = stored.find("refused_candidate"))
         m_memory.candidateRefusal = RefusedVersion::parse(*refusal);
     m_memory.healthyVersion = stored.at("healthy").text;
+    if (const ConfigValue *waited = stored.find("comparison_seconds"))
+        m_memory.comparison = secondsIn(*waited);
+    m_memory.stoppedVersion = stored.at("stopped").text;
+    m_memory.habits = {{secondsIn(stored.at("start_seconds")), secondsIn(stored.at("extended_start_seconds"))},
+                       stored.at("ends_on_purpose").text == "true"};
     return m_memory;
 }
 
@@ -159,6 +173,16 @@ bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
         members["refused_candidate"] = refusalEntry(*memory.candidateRefusal);
     if (!memory.healthyVersion.empty())
         members["healthy"] = jsonString(memory.healthyVersion);
+    if (memory.comparison)
+        members["comparison_seconds"] = jsonNumber(memory.comparison->count());
+    if (!memory.stoppedVersion.empty())
+        members["stopped"] = jsonString(memory.stoppedVersion);
+    if (const auto seconds = memory.habits.starts.last.count(); seconds > 0)
+        members["start_seconds"] = jsonNumber(seconds);
+    if (const auto seconds = memory.habits.starts.extendedLimit.count(); seconds > 0)
+        members["extended_start_seconds"] = jsonNumber(seconds);
+    if (memory.habits.endsOnPurpose)
+        members["ends_on_purpose"] = jsonBoolean(true);
     const std::string text = printCompact(jsonObject(members));
     if (memory.versions.empty()) // A failed rollout should leave nothing in the program's folder.
         return !file.writeOutsideFolder(text).empty();
@@ -166,7 +190,7 @@ bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
     return file.write(text) || (m_memory.refusal && memory.refusal != m_memory.refusal && file.overwrite(text));
 }
 
-/// hasAllVersions: otherwise the file exists only while a rollout has left a refusal.
+/// hasAllVersions: otherwise the file has them only while a rollout has left a refusal.
 SideFile LocalCopy::memoryFile(bool hasAllVersions) const
 {
     const std::string kind = hasAllVersions ? "fallback" : "refusal";

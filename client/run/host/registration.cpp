@@ -196,12 +196,13 @@ Registration::Registration(EventLoop &loop, Nodes &nodes, HostOptions options)
 {
 }
 
-void Registration::start(std::vector<std::string> variables)
+void Registration::start(std::vector<std::string> variables, Clock::duration startLimit)
 {
     m_check.setVariables(std::move(variables));
     m_startedAt = Clock::now();
     if (!m_isLeftToExpire) // Otherwise a later deletion needs it.
         m_etag.clear();
+    m_state.expectStart(startLimit, m_startedAt);
     enter(InstanceState::Starting, "The health check has not passed yet.");
     check();
 }
@@ -611,6 +612,8 @@ JsonMembers Registration::instanceAttributes() const
     if (m_notes.doubt)
         own[host_attribute::doubt]
             = jsonString(std::string(doubtStateNames.at(static_cast<std::size_t>(*m_notes.doubt))));
+    if (m_notes.restartLimit)
+        own[host_attribute::startTimeout] = jsonNumber(m_notes.restartLimit->count());
     return own;
 }
 
@@ -625,7 +628,7 @@ std::string Registration::document() const
     if (m_isTrial) // If a candidate gets this process killed, the next one may register before the host expires.
         own[host_attribute::trial] = jsonString(m_trialId);
     if (!m_lastStop.empty()) // A stop that has ended leaves a sentence only if it needed a kill.
-        own["nesoi_killed"] = jsonString(m_lastStop);
+        own[host_attribute::killed] = jsonString(m_lastStop);
     own[host_attribute::secretSupport] = jsonNumber(1);
     own[host_attribute::encodingSupport] = jsonNumber(1);
     const auto addUnlessSetByUser = [&](const char *name, const ConfigValue &value) {

@@ -43,6 +43,7 @@ struct HostNotes {
     Versions lateStates{};
     std::map<std::string, std::pair<std::string, TurnState>> turns{}; ///< Each with its version
     std::optional<DoubtState> doubt{};
+    std::optional<std::chrono::seconds> restartLimit{};
     std::map<std::string, std::vector<std::string>> fallbacks{};
     Versions lastConfirmed{};
     WaitCauses waitCauses{}; ///< Only those count whose applications are not in `using`.
@@ -87,7 +88,8 @@ public:
 
     /// The program has started. Checks it from now on, and registers the host after the first success.
     /// variables: the program's additional environment.
-    void start(std::vector<std::string> variables);
+    /// startLimit: see ReportRule::expectStart().
+    void start(std::vector<std::string> variables, Clock::duration startLimit);
     /// Handles SIGCHLD.
     void collectCheck() { m_check.collectResult(); }
 

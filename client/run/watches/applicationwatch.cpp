@@ -265,7 +265,8 @@ void ApplicationWatch::processTransition(const Ledger::Transition &transition)
     if (hasFailed)
         log((to.offer->isCandidate() && isOfRollout(version) ? "The rollout of " : "") + name
             + (isSecond ? " fails, too: " : " is refused: ") + to.failure.detail
-            + (isOfReload ? " The old files come back." : " The program gets the last good version."));
+            + (isOfReload ? " The old files come back." : " The program gets the last good version.")
+            + (to.evidence.mayBeSlow() ? " If it only needs longer to start, use --start-timeout." : ""));
     else if (to.state() == Invalid && m_ledger.written())
         log(name + " is refused: " + to.failure.detail + " The program keeps its configuration.");
     else if (to.state() == Invalid)
@@ -273,7 +274,8 @@ void ApplicationWatch::processTransition(const Ledger::Transition &transition)
     else if (to.state() == Restored && isOfReload)
         log("The command also fails with the old files, so " + m_path + " is not refused.");
     else if (to.state() == Restored)
-        log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused.");
+        log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused."
+            + (to.evidence.mayBeSlow() ? " It may only be slow, so its start now gets at least five minutes." : ""));
     else if (to.state() == ComparingAgain)
         log("The program is still unhealthy with " + name + ", so it tries the last good version again.");
     else if (to.state() == Ready && (from == Comparing || from == ComparingAgain))
@@ -351,11 +353,8 @@ std::optional<Error> ApplicationWatch::writeFile(const SharedOffer &offer, bool 
         return m_file.writeBack(m_file.original(), isNeeded);
     if (offer->isCandidate())
         return m_file.writeCandidate(offer->configuration, m_ledger.good()->configuration, isNeeded);
-    const std::vector<SharedOffer> kept = m_ledger.memory().versions;
-    const bool isEarlier = (!kept.empty() && offer == kept.front())
-        || (m_ledger.written() && offer->version() < m_ledger.written()->version());
     return m_file.write(offer->configuration, isNeeded, offer->position,
-                        isEarlier ? Overwrite::AlsoIfDiskIsFull : Overwrite::IfIrreplaceable);
+                        m_ledger.wantsEarlierContent() ? Overwrite::AlsoIfDiskIsFull : Overwrite::IfIrreplaceable);
 }
 
 Offers offersOf(const std::list<ApplicationWatch> &watches, SharedOffer (Ledger::*version)() const)

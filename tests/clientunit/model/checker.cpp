@@ -70,8 +70,11 @@ void Checker::loaded(const SharedOffer &offer, bool isStart)
         m_candidate = textOf(last);
         m_replacedAt = m_world.now;
     }
-    if (m_isFailing)
+    m_isStarting |= isStart;
+    if (m_isFailing) {
         m_failedTexts.insert(textOf(offer));
+        m_excusableTexts.insert(textOf(offer));
+    }
     if (!offer->isCandidate() && textOf(offer) == m_proven)
         m_undo = std::max(m_undo, offer->version());
 }
@@ -83,6 +86,7 @@ void Checker::checked(bool isHealthy)
     m_isFailing = !isHealthy;
     if (!isHealthy)
         return failed(HostCause::Check);
+    m_isStarting = false;
     m_excusableTexts.insert(textOf(m_application.given));
     m_textsInOutage.clear();
     for (auto &[name, refusal] : m_refusals) {
@@ -96,6 +100,9 @@ void Checker::failed(HostCause::Kind cause)
 {
     followProbation();
     m_failedTexts.insert({textOf(m_application.given), textOf(m_application.file)});
+    const bool startsWithEachVersion = m_world.restartsOnChange && m_application.given == m_application.file;
+    if (m_isStarting && cause == HostCause::Check && !startsWithEachVersion) // The program may only be slow.
+        m_excusableTexts.insert({textOf(m_application.given), textOf(m_application.file)});
     for (const std::string &text : m_textsInOutage) {
         if (text != textOf(m_application.given))
             m_excusableTexts.insert(text);
@@ -106,9 +113,11 @@ void Checker::failed(HostCause::Kind cause)
         m_failedTexts.insert(m_candidate);
     const Duration patience = m_world.hasFallback() ? m_world.options.fallback : 60s;
     const bool isEarlyExit = cause == HostCause::Exit && m_loadedAt && m_world.now < *m_loadedAt + patience;
+    const bool isLastResort = m_world.hasFallback() && m_isFailing;
     for (auto &[name, refusal] : m_refusals) {
         if (wasStored(name) && cause != HostCause::Reload && name != m_application.given->version())
-            refusal.mayBeWithdrawn |= isEarlyExit || !refusal.hasEarlierWorked;
+            refusal.mayBeWithdrawn
+                |= isEarlyExit || !refusal.hasEarlierWorked || (isLastResort && refusal.text == m_texts[m_received]);
     }
 }
 
@@ -158,8 +167,7 @@ void Checker::remembered(const std::optional<RefusedVersion> &refusal)
     m_reported = name;
     m_refusals.merge(std::exchange(m_inherited, {}));
     std::erase_if(m_refusals, [&](const auto &one) {
-        const bool mayBeRetried
-            = m_world.hasFallback() && wasStored(one.first) && m_excusableTexts.contains(one.second.text);
+        const bool mayBeRetried = wasStored(one.first) && m_excusableTexts.contains(one.second.text);
         return (one.second.mayBeWithdrawn || mayBeRetried) && one.first != name;
     });
     // With other causes, the program has not had the version, and the instance keeps trying.

@@ -70,7 +70,7 @@ private:
     std::set<std::string> m_everRefused; ///< Names
     std::set<std::string> m_failedTexts;
     std::set<std::string> m_textsInOutage; ///< They have failed since the last check that has passed.
-    std::set<std::string> m_excusableTexts; ///< A check has passed with them, or the earlier version has failed, too.
+    std::set<std::string> m_excusableTexts; ///< A check has passed with them, or has failed with another version, too.
     std::string m_candidate; ///< The text of the last one that was replaced in the running program
     Time m_replacedAt;
 
@@ -83,6 +83,7 @@ private:
     int m_storedLoads = 0;
     std::optional<Time> m_loadedAt;
     bool m_isHealthy = false; ///< With the loaded version
+    bool m_isStarting = false; ///< No health check has passed since the last start.
     bool m_isFailing = false; ///< The last health check has failed, maybe with an earlier version.
 };
 

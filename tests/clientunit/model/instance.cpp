@@ -317,9 +317,13 @@ void Instance::poll(Watch &watch)
                && m_world.mutant != Mutant::IgnoresItsTurn) {
         if (candidate.name.empty() && !m_world.isHeldBack)
             m_world.log(" ", application.name, "is first in the queue");
-        TurnPlace place{
-            watch.received.name, 20s, 5s, 0, !candidate.name.empty(), m_world.isHeldBack ? "/srv/shop/other" : ""};
-        place.advice = m_world.advice;
+        const TurnPlace place{.version = watch.received.name,
+                              .timeout = 20s,
+                              .bake = 5s,
+                              .batchesAhead = 0,
+                              .isPaused = !candidate.name.empty(),
+                              .refusedBy = m_world.isHeldBack ? "/srv/shop/other" : "",
+                              .advice = m_world.advice};
         m_controller.observePlace(watch.ledger, place, m_world.now);
     } else {
         return;

@@ -64,8 +64,11 @@ std::vector<QByteArray> PlainComparison::add(const SystemScenario &scenario, con
                         .failedWithPlainFiles = plain.failedInEpisodes[number]};
         const double start = Traffic::requestsPerSecond * double(script.restartTime(scripted.startTime)) / second;
         episode.extraStarts = double(episode.failed - episode.failedWithPlainFiles) / start;
-        if (episode.extraStarts > allowedStarts)
+        const int events = scripted.endsOldVersion ? 2 : 1; // The write, and the change of the world
+        if (episode.extraStarts > events * allowedStarts)
             verdict.violations.emplace(Check::Cost, episode.describe());
+        else if (episode.extraStarts > allowedStarts)
+            ++verdict.cases["cost: excused: a write and a change of the world have cost up to two starts each"];
         m_episodes.push_back(std::move(episode));
     }
     for (const auto &[name, count] : verdict.cases)

@@ -20,7 +20,10 @@ constexpr VirtualTime steadyTime = 2 * minute; ///< A version that keeps coming 
 void ArrivalChecker::happened(const Script::Event &event)
 {
     if (event.action == Script::Action::Grow) {
-        m_hasUnknownStartTime = true;
+        for (const Machine &machine : m_world.machines) {
+            if (!machine.isRetired)
+                m_unknownStartTimes.insert(machine.number);
+        }
     } else if (!event.isChange()) {
         m_hasFault = true;
     } else {
@@ -30,24 +33,32 @@ void ArrivalChecker::happened(const Script::Event &event)
         m_rollouts.erase(config);
         if (event.action == Script::Action::RollOut && m_world.setup() != Setup::Plain)
             m_rollouts[config]
-                = m_hasUnknownStartTime ? "a rollout has met the first start since it has grown" : nullptr;
+                = m_unknownStartTimes.empty() ? nullptr : "a rollout has met the first start since it has grown";
     }
 }
 
 void ArrivalChecker::started(const Machine &machine)
 {
-    m_hasUnknownStartTime = false;
+    m_unknownStartTimes.erase(machine.number);
     for (const Script::Application application : Script::applications) {
         const size_t config = machine.configs[application];
-        Trials &trials = m_trials[config][machine.number];
-        ++trials.count;
-        trials.isLastSpoiled = false;
+        m_trials[config][machine.number].obstacle = nullptr;
         Use &use = m_uses.try_emplace({machine.number, application}, Use{config}).first->second;
-        if (use.config != config)
+        if (use.config != config) {
             use.since = m_world.now();
+            noteFallback(machine, application, use.config);
+        }
         use.config = config;
-        use.hadGoodVersion |= !m_world.isFlawed(config);
     }
+}
+
+void ArrivalChecker::noteFallback(const Machine &machine, Script::Application application, size_t config)
+{
+    if (config != m_wanted[application])
+        return;
+    Trials &trials = m_trials[config][machine.number];
+    trials.excuse = trials.obstacle;
+    trials.hasUnexplainedFallback |= !trials.obstacle;
 }
 
 void ArrivalChecker::tick(Registry &registry)
@@ -71,12 +82,8 @@ void ArrivalChecker::noteObstacles(const Machine &machine)
     const char *obstacle = obstacleOn(machine);
     if (!obstacle)
         return;
-    for (const size_t config : machine.configs) {
-        Trials &trials = m_trials[config][machine.number];
-        trials.spoiled += trials.isLastSpoiled ? 0 : 1;
-        trials.isLastSpoiled = true;
-        trials.obstacle = obstacle;
-    }
+    for (const size_t config : machine.configs)
+        m_trials[config][machine.number].obstacle = obstacle;
 }
 
 /// Returns why the program fails even though one of its configurations is good, or null.
@@ -116,8 +123,8 @@ void ArrivalChecker::checkArrival(const Machine &machine, Script::Application ap
     const QByteArray name = "the good version " + QByteArray::number(wanted);
     if (hasIt && use->second.since <= m_world.now() - steadyTime)
         count(Check::Arrival, "an instance has the good version");
-    else if (isStuckWithFlaw(machine, application == Script::Shop ? Script::Flags : Script::Shop))
-        count(Check::Arrival, "excused: the instance has never had a good version of the other application");
+    else if (isStuckWithFlaw(machine, application))
+        count(Check::Arrival, "excused: the other application is flawed, and no fallback helps");
     else if (hasIt)
         violated(Check::Arrival, machine,
                  "has had " + name + " only for " + inSeconds(m_world.now() - use->second.since));
@@ -128,19 +135,20 @@ void ArrivalChecker::checkArrival(const Machine &machine, Script::Application ap
                  "lacks " + name + (m_stored[application] == wanted ? "" : ", which is not stored"));
 }
 
-/// Such an instance fails with each version of the other application.
-bool ArrivalChecker::isStuckWithFlaw(const Machine &machine, Script::Application application)
+/// Such an instance is down with plain files, too. application: the one whose stored version is good.
+bool ArrivalChecker::isStuckWithFlaw(const Machine &machine, Script::Application application) const
 {
-    return m_world.isFlawed(m_stored[application]) && !m_uses[{machine.number, application}].hadGoodVersion;
+    const Script::Application other = application == Script::Shop ? Script::Flags : Script::Shop;
+    return m_world.isFlawed(m_stored[other]) && !m_world.wouldWork(machine, machine.configs);
 }
 
 /// An instance cannot tell a good version from a flawed one if it has failed in each trial, and the earlier one works.
 QByteArray ArrivalChecker::excuseFor(const Machine &machine, size_t config)
 {
     const Trials &trials = m_trials[config][machine.number];
-    if (trials.count == 0 || trials.spoiled < trials.count || !m_world.wouldWork(machine, machine.configs))
+    if (!trials.excuse || trials.hasUnexplainedFallback || !m_world.wouldWork(machine, machine.configs))
         return {};
-    return trials.obstacle + QByteArray(trials.count == 1 ? " has hit its only trial" : " has hit each of its trials");
+    return trials.excuse + QByteArray(" has hit each trial that the instance gave up");
 }
 
 } // namespace nesoi::simulation

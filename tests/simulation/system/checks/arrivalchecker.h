@@ -6,6 +6,7 @@
 #include "system/checks/episodechecker.h"
 
 #include <map>
+#include <set>
 
 namespace nesoi::simulation
 {
@@ -23,23 +24,22 @@ public:
     void finishEpisode();
 
 private:
-    /// The starts of one machine with one configuration since that was stored.
+    /// What has happened on one machine with one configuration since that was stored.
     struct Trials {
-        int count = 0;
-        int spoiled = 0; ///< Something other than the configuration has made the program fail in these.
-        const char *obstacle = nullptr; ///< The last such cause
-        bool isLastSpoiled = false;
+        const char *obstacle = nullptr; ///< What else has made the program fail since its last start with it
+        const char *excuse = nullptr; ///< The obstacle at the last fallback
+        bool hasUnexplainedFallback = false;
     };
     struct Use {
         size_t config = 0;
         VirtualTime since = longAgo; ///< The machine has not started with another configuration since this time.
-        bool hadGoodVersion = false;
     };
 
+    void noteFallback(const Machine &machine, Script::Application application, size_t config);
     void noteObstacles(const Machine &machine);
     void checkArrival(const Machine &machine, Script::Application application);
     [[nodiscard]] const char *obstacleOn(const Machine &machine) const;
-    [[nodiscard]] bool isStuckWithFlaw(const Machine &machine, Script::Application application);
+    [[nodiscard]] bool isStuckWithFlaw(const Machine &machine, Script::Application application) const;
     [[nodiscard]] QByteArray excuseFor(const Machine &machine, size_t config);
 
     Machine::Configs m_wanted{Script::Shop, Script::Flags}; ///< What the operator has sent last
@@ -48,7 +48,7 @@ private:
     std::map<std::pair<size_t, Script::Application>, Use> m_uses; ///< By machine and application
     std::map<size_t, const char *> m_rollouts; ///< By configuration, a reason to roll back, or null
     bool m_hasFault = false; ///< In this episode
-    bool m_hasUnknownStartTime = false; ///< It has grown, and no program has started since.
+    std::set<size_t> m_unknownStartTimes; ///< The machines that have not started since their start time has grown
 };
 
 } // namespace nesoi::simulation

@@ -133,6 +133,8 @@ ConfigValue SystemHost::attributes() const
                {ConfigValue::Type::Array, {}, {ConfigValue::string("site-" + std::to_string(m_machine.site))}});
     if (m_notes.doubt)
         object.set(host_attribute::doubt, enumValue(doubtStateNames, *m_notes.doubt));
+    if (m_notes.restartLimit)
+        object.set(host_attribute::startTimeout, jsonNumber(m_notes.restartLimit->count()));
     for (const Script::Application application : Script::applications) {
         const Notes::Application &notes = m_notes.applications[application];
         if (!notes.used.empty())

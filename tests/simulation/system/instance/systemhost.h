@@ -31,6 +31,7 @@ public:
         };
         std::array<Application, Script::applications.size()> applications{};
         std::optional<DoubtState> doubt{};
+        std::optional<std::chrono::seconds> restartLimit{};
         bool isTrial = false;
 
         bool operator==(const Notes &) const = default;
@@ -40,6 +41,7 @@ public:
 
     void setNotes(Notes notes);
     void enter(InstanceState state);
+    void expectStart(client::ReportRule::Duration limit) { m_rule.expectStart(limit, m_world.steadyNow()); }
     void stopUnasked() { m_rule.stopUnasked("Simulated", m_world.steadyNow()); }
     /// The process was told to stop. rollout: the one that must learn of this, or an empty string.
     void noteStop(Script::Application application, const std::string &rollout);

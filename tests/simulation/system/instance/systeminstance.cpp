@@ -166,7 +166,9 @@ void SystemInstance::carryOut(const Controller::Plan &plan)
 void SystemInstance::publish(bool hasCurrentVersions)
 {
     const SystemHost::Notes &last = m_host->notes();
+    const std::chrono::microseconds stopTime(m_world.script.drain + Script::maxStopTime);
     SystemHost::Notes notes{.doubt = m_controller->doubtState(),
+                            .restartLimit = m_controller->restartLimit(stopTime),
                             .isTrial = hasCurrentVersions ? m_controller->isTrying() : last.isTrial};
     for (const size_t application : Script::applications) {
         const SystemWatch &watch = m_watches[application];
@@ -237,6 +239,7 @@ void SystemInstance::startProgram()
     if (m_world.script.isJob())
         return;
     m_controller->beginChecks(true, m_world.steadyNow());
+    m_host->expectStart(m_controller->knownStartLimit());
     m_host->enter(InstanceState::Starting);
     m_checksAt = m_programStartedAt = m_world.now();
 }

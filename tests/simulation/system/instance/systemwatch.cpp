@@ -204,10 +204,7 @@ bool SystemWatch::canWrite(const client::SharedOffer &offer) const
     const client::SharedOffer &present = m_ledger.written() ? m_ledger.written() : m_disk.file;
     if (!isDiskFull() || (present && present->configuration.bytes == offer->configuration.bytes))
         return true;
-    if (offer->isCandidate() || !present)
-        return false;
-    const std::vector<client::SharedOffer> kept = m_ledger.memory().versions;
-    return (!kept.empty() && offer == kept.front()) || offer->version() < present->version();
+    return !offer->isCandidate() && present && m_ledger.wantsEarlierContent();
 }
 
 bool SystemWatch::isIdleUntil(VirtualTime time) const

@@ -127,6 +127,8 @@ void EpisodeDrawer::addEpisode()
         lastEnd = std::max(lastEnd, event.time + event.length);
         if (event.isChange() && event.time >= episode.begin)
             episode.hasFlaw |= m_script.configs[event.targets.front()].flaw != Script::Flaw::None;
+        if (event.time >= episode.begin)
+            episode.endsOldVersion |= event.action == CloseAddress || event.action == DeployCode;
     }
     // This leaves time for a deploy or a rollout, for a whole probation, and for several trials.
     const VirtualTime quietTime = 10 * minute + qint64(3 * m_script.instances + 3) * restartTime();
