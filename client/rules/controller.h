@@ -146,7 +146,7 @@ public:
     [[nodiscard]] bool isFallingBack() const;
     [[nodiscard]] std::optional<DoubtState> doubtState() const;
     [[nodiscard]] DoubtAdvice advice() const { return m_doubt ? m_doubt->advice() : DoubtAdvice::Unheard; }
-    [[nodiscard]] Duration knownStartLimit() const { return m_trial.knownStartLimit(); }
+    [[nodiscard]] Duration knownStartLimit() const { return m_trial.start().knownLimit(); }
     /// Returns how long the nodes should wait for a restart, unless their usual time is enough. stopTime: the longest
     /// time for the drain and the stop.
     [[nodiscard]] std::optional<std::chrono::seconds> restartLimit(Duration stopTime) const;
@@ -166,6 +166,7 @@ private:
     bool skipQueues(bool cannotStart);
     [[nodiscard]] const Ledger *doubtedLedger() const;
     [[nodiscard]] std::optional<Time> failsAt() const;
+    void followChecks(Time now);
     void giveUpChecks(Time now);
     [[nodiscard]] Exit classifyExit(const RefusedVersion &failure, Time now) const;
     void shareHabits();

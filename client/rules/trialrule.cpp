@@ -16,34 +16,14 @@ namespace
 {
 
 constexpr std::size_t maxCheckLapses = 2; ///< A reload or a frozen machine can cause one.
-constexpr TrialRule::Duration slowStartLimit = 5min;
-constexpr TrialRule::Duration maxStartLimit = 1h;
 
 } // namespace
 
 TrialRule::TrialRule(std::chrono::seconds ttl, Duration fallback, Duration startTimeout)
     : m_ttl(ttl)
     , m_fallback(fallback)
-    , m_startTimeout(startTimeout)
+    , m_start(ttl, startTimeout)
 {
-}
-
-void TrialRule::remember(Starts earlier)
-{
-    m_startTime = std::max<Duration>(m_startTime, earlier.last);
-    m_extendedLimit = std::max<Duration>(m_extendedLimit, earlier.extendedLimit);
-}
-
-TrialRule::Starts TrialRule::starts() const
-{
-    using std::chrono::seconds;
-    return {std::chrono::ceil<seconds>(m_startTime), std::chrono::ceil<seconds>(m_extendedLimit)};
-}
-
-void TrialRule::extendStart(bool isLikelySlow)
-{
-    m_extendedLimit = isLikelySlow ? std::clamp(3 * knownStartLimit(), slowStartLimit, maxStartLimit)
-                                   : std::max(m_extendedLimit, std::min(2 * startLimit(), slowStartLimit));
 }
 
 void TrialRule::programStarted(Time now, bool isMeasurable)
@@ -75,11 +55,9 @@ TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
     if (m_lapses.count() > maxCheckLapses) { // The successes in between would keep the host alive.
         m_failsAt = now;
     } else if (isHealthy) {
-        if (!m_healthyAt && m_exactStart) {
-            m_startTime = now - *m_exactStart;
-            m_hasMeasuredStart = true;
-        }
-        m_extendedLimit = {};
+        if (!m_healthyAt && m_exactStart)
+            m_start.measure(now - *m_exactStart);
+        m_start.endExtension();
         m_healthyAt = now;
         m_healthyCandidate = m_candidate;
         m_failures = 0;
@@ -96,35 +74,19 @@ TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
 bool TrialRule::isFailing(Time now) const
 {
     const Time limit = m_healthyAt ? *m_healthyAt + m_ttl * 3 / 4
-                                   : m_startedAt + startLimit(std::chrono::seconds(defaultRolloutTimeout));
+                                   : m_startedAt + m_start.limit(std::chrono::seconds(defaultRolloutTimeout));
     return m_failuresOfProgram >= 2 && now >= limit;
 }
 
 bool TrialRule::isOverdue(Time now) const
 {
-    return isStarting() ? m_failuresOfProgram > 0 && now >= m_startedAt + m_startTime : isFailing(now);
+    return isStarting() ? m_failuresOfProgram > 0 && now >= m_startedAt + m_start.lastStart() : isFailing(now);
 }
 
 bool TrialRule::isDown(Time now) const
 {
     const Time since = std::max(m_healthyAt.value_or(m_startedAt), m_triedSince);
-    return !m_candidate && isFailing(now) && now >= since + std::max(m_ttl * 3 / 4, m_startTime);
-}
-
-TrialRule::Duration TrialRule::knownStartLimit() const
-{
-    return std::max(usesStartTimeout() ? m_startTimeout : 3 * m_startTime, m_extendedLimit);
-}
-
-TrialRule::Duration TrialRule::startLimit(Duration firstLimit) const
-{
-    if (usesStartTimeout())
-        return knownStartLimit();
-    // An earlier version may have stopped working, and the stored one waits meanwhile.
-    if (m_isEarlier && m_startTime > Duration())
-        return std::max({2 * m_startTime, m_extendedLimit, m_ttl});
-    // The first start may follow a reboot or a deploy, so a remembered time can only extend its limit.
-    return std::max({knownStartLimit(), m_ttl, m_hasMeasuredStart ? Duration() : firstLimit});
+    return !m_candidate && isFailing(now) && now >= since + std::max(m_ttl * 3 / 4, m_start.lastStart());
 }
 
 TrialRule::Time TrialRule::deadline() const
@@ -139,7 +101,7 @@ TrialRule::Time TrialRule::deadline() const
     const Duration usual = std::chrono::seconds(defaultRolloutTimeout);
     const Duration unmeasured
         = m_candidate->isCandidate() || m_fallback == Duration() ? usual : std::min(usual, m_fallback);
-    return std::max(m_startedAt, earliest) + startLimit(unmeasured);
+    return std::max(m_startedAt, earliest) + m_start.limit(unmeasured);
 }
 
 } // namespace nesoi::client

@@ -161,7 +161,7 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
     for (auto &[name, group] : queue.groups)
         group = {};
     queue.strangers.clear();
-    for (Member *member : inQueueOrder(queue.members))
+    for (Member *member : inQueueOrder(queue.members, now))
         count(queue, *member);
 }
 

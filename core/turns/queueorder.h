@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "instances/instances.h"
+#include <QByteArray>
 
 #include <algorithm>
 #include <map>
@@ -13,21 +13,20 @@ namespace nesoi
 {
 
 /// Returns the members of a queue in the order of their turns, which is that of their names. Those that cannot write
-/// their file come last, so that they block no others. Among them, the one with the oldest attributes is the first, so
-/// that a further attempt sends an instance to the end.
+/// their file come last, so that they block no others. They rotate, so that a broken disk blocks no repaired one.
 ///
-/// A Member has the fields `instance` and `cannotWrite`. members: by their paths.
+/// A Member has the field `cannotWrite`. members: by their paths.
 template <typename Member>
-[[nodiscard]] std::vector<Member *> inQueueOrder(std::map<QByteArray, Member> &members)
+[[nodiscard]] std::vector<Member *> inQueueOrder(std::map<QByteArray, Member> &members, qint64 now)
 {
+    constexpr qint64 timeAtFront = 15'000'000; // Enough to ask for the place, and for TurnPlace::gatheringTime
     std::vector<Member *> order;
     order.reserve(members.size());
     for (auto &[path, member] : members)
         order.push_back(&member);
-    std::ranges::stable_sort(order, {}, [](const Member *member) {
-        const RecordPointer &host = member->instance.host;
-        return member->cannotWrite && host ? host->changedAt : HybridTime();
-    });
+    const auto blocked = std::ranges::stable_partition(order, [](const Member *one) { return !one->cannotWrite; });
+    if (!blocked.empty())
+        std::ranges::rotate(blocked, blocked.begin() + now / timeAtFront % std::ssize(blocked));
     return order;
 }
 

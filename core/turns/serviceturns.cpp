@@ -217,7 +217,7 @@ ServiceTurns::Queue &ServiceTurns::queueOf(const ResourcePath &service, qint64 n
             return entry.second.cannotWrite(*queue.changes.at(entry.first).application);
         });
     }
-    const std::vector<Member *> order = inQueueOrder(queue.members);
+    const std::vector<Member *> order = inQueueOrder(queue.members, now);
     for (Member *member : order)
         count(queue, *member);
     for (const auto &[host, member] : queue.members) {

@@ -167,12 +167,23 @@ private Q_SLOTS:
 
     void aStartThatHasGrownIsLeftAloneOnceBothVersionsHaveMissedTheLimit()
     {
+        for (const auto &[startTime, lostTime] : {std::pair(59s, 10s + 10s), {290s, 10s + 10s + 60s + 10s}}) {
+            Program program(1s);
+            program.startTimes = {{"v1", startTime}, {"v2", startTime}};
+            program.store("v2");
+            QCOMPARE(program.awaitHealth(), lostTime + startTime);
+            QCOMPARE(program.run->ledger.usedVersion(), "v2");
+        }
+    }
+
+    void aVersionThatHangsOutlastsAShortOutageOnlyByAMinute()
+    {
         Program program(1s);
-        program.startTimes = {{"v1", 290s}, {"v2", 290s}};
+        program.startTimes = {{"v1", never}, {"v2", never}};
         program.store("v2");
-        QCOMPARE(program.awaitHealth(), 10s + 10s + 290s);
-        QCOMPARE(program.starts, "v2v1v2");
-        QCOMPARE(program.run->refused(), "none");
+        program.pass(30s);
+        program.startTimes["v1"] = 1s;
+        QCOMPARE(program.awaitHealth(), 51s);
     }
 
     void theLongerLimitOutlastsARestartAndKeepsGrowing()
@@ -182,7 +193,7 @@ private Q_SLOTS:
         program.store("v2");
         program.pass(25s);
         program.startNesoi();
-        QCOMPARE(program.awaitHealth().count(), 300 + 300 + 800);
+        QCOMPARE(program.awaitHealth().count(), 60 + 60 + 300 + 300 + 800);
         QCOMPARE(program.run->ledger.usedVersion(), "v2");
     }
 
@@ -192,7 +203,7 @@ private Q_SLOTS:
         program.startTimes = {{"v1", 45s}, {"v2", never}};
         program.store("v2");
         program.pass(20min);
-        QCOMPARE(program.starts, "v2v1v2v1v2v1");
+        QCOMPARE(program.starts, "v2v1v2v1v2v1v2v1");
         QVERIFY(program.run->controller.isHealthy());
         QCOMPARE(program.run->refused(), "v2 check");
     }

@@ -85,4 +85,26 @@ bool hasFailed(VersionState state)
         || state == OldRefusal;
 }
 
+bool LedgerEntry::hasFailedInUse() const
+{
+    return failure.cause == HostCause::Exit || failure.cause == HostCause::Check;
+}
+
+bool LedgerEntry::hasFailedReload(VersionState state) const
+{
+    return m_state == state && failure.cause == HostCause::Reload;
+}
+
+bool LedgerEntry::isRestoredAfter(const HostCause &cause) const
+{
+    return m_state == VersionState::Restored && cause != HostCause::Exit
+        && (cause == HostCause::Reload) == (failure.cause == HostCause::Reload);
+}
+
+bool LedgerEntry::awaitsCheck() const
+{
+    return !isCandidate() && failure.cause != HostCause::Reload
+        && (m_state == VersionState::Comparing || m_state == VersionState::ComparingAgain);
+}
+
 } // namespace nesoi::client

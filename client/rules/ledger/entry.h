@@ -95,11 +95,17 @@ public:
     [[nodiscard]] bool isOfRollout() const { return m_origin == VersionOrigin::Rollout; }
     /// Returns whether it can never become regular, so that the program keeps it only while a rollout offers it.
     [[nodiscard]] bool isCandidate() const { return isOfRollout() || m_turn == Turn::Overtaken; }
+
     /// Returns whether its last failure was an exit or a health check, which may have had other causes.
-    [[nodiscard]] bool hasFailedInUse() const
-    {
-        return failure.cause == HostCause::Exit || failure.cause == HostCause::Check;
-    }
+    [[nodiscard]] bool hasFailedInUse() const;
+    /// Returns whether its last failure was one of the program, which no verification would find again.
+    [[nodiscard]] bool hasFailedInProgram() const { return hasFailedInUse() || failure.cause == HostCause::Reload; }
+    /// Returns whether a failed reload has brought it into this state.
+    [[nodiscard]] bool hasFailedReload(VersionState state) const;
+    /// Returns whether the earlier version has failed in the same way. An exit always counts.
+    [[nodiscard]] bool isRestoredAfter(const HostCause &cause) const;
+    /// Returns whether the health of the program with an earlier version decides on this one.
+    [[nodiscard]] bool awaitsCheck() const;
 
     SharedOffer offer; ///< A later version with the same content can replace it.
     RefusedVersion failure; ///< The last one

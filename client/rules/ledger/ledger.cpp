@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Where versions come from, and which one the program gets. ledgertrial.cpp has what happens after that.
+// Where versions come from, and which one the program gets. The other files have what happens after that.
 
 #include "rules/ledger/ledger.h"
 

@@ -6,7 +6,7 @@
 #include "base/offer.h"
 #include "rules/ledger/entry.h"
 #include "rules/ledger/turnrule.h"
-#include "rules/trialrule.h"
+#include "rules/startlimit.h"
 
 #include <algorithm>
 #include <chrono>
@@ -49,7 +49,7 @@ public:
 
     /// What is known of the program, whatever its version.
     struct Habits {
-        TrialRule::Starts starts{};
+        StartLimit::Memory starts{};
         bool endsOnPurpose = false; ///< It has succeeded with exit code 0, as a job does.
 
         bool operator==(const Habits &) const = default;

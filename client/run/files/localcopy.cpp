@@ -177,7 +177,7 @@ bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
         members["comparison_seconds"] = jsonNumber(memory.comparison->count());
     if (!memory.stoppedVersion.empty())
         members["stopped"] = jsonString(memory.stoppedVersion);
-    if (const auto seconds = memory.habits.starts.last.count(); seconds > 0)
+    if (const auto seconds = memory.habits.starts.lastStart.count(); seconds > 0)
         members["start_seconds"] = jsonNumber(seconds);
     if (const auto seconds = memory.habits.starts.extendedLimit.count(); seconds > 0)
         members["extended_start_seconds"] = jsonNumber(seconds);

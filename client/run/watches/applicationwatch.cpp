@@ -275,7 +275,7 @@ void ApplicationWatch::processTransition(const Ledger::Transition &transition)
         log("The command also fails with the old files, so " + m_path + " is not refused.");
     else if (to.state() == Restored)
         log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused."
-            + (to.evidence.mayBeSlow() ? " It may only be slow, so its start now gets at least five minutes." : ""));
+            + (to.evidence.mayBeSlow() ? " It may only be slow, so its start now gets more time." : ""));
     else if (to.state() == ComparingAgain)
         log("The program is still unhealthy with " + name + ", so it tries the last good version again.");
     else if (to.state() == Ready && (from == Comparing || from == ComparingAgain))

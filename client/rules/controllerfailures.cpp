@@ -1,0 +1,226 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// What counts as a failure of the program, and which version it gets after one.
+
+#include "rules/controller.h"
+
+#include <algorithm>
+#include <csignal>
+
+namespace nesoi::client
+{
+
+using namespace std::chrono_literals;
+
+namespace
+{
+
+/// A bad version may have arrived during an outage, which has made the earlier one fail, too.
+constexpr Controller::Duration maxComparisonPause = 5min;
+/// Such a version would outlast a short outage by minutes. So it first stays for this time, which then doubles.
+constexpr Controller::Duration firstComparisonPause = 30s;
+
+/// Some programs exit with 0 when they dislike a change.
+constexpr Controller::Duration reactionTime = 10s;
+
+} // namespace
+
+/// Changes the version if the health checks have failed for too long.
+void Controller::followChecks(Time now)
+{
+    const bool mayNeedRefused = m_trial.isDown(now) && std::ranges::any_of(m_ledgers, &Ledger::withholdsStored);
+    if (now >= failsAt().value_or(Time::max()) || mayNeedRefused)
+        giveUpChecks(now);
+    if (now >= m_comparesAgainAt.value_or(Time::max())) {
+        for (Ledger &ledger : m_ledgers) {
+            ledger.compareAgain(HostCause::Check);
+            ledger.compareAgain(HostCause::Reload);
+        }
+        m_comparesAgainAt.reset();
+    }
+}
+
+/// The program will not become healthy with its present versions.
+void Controller::giveUpChecks(Time now)
+{
+    const RefusedVersion failure{HostCause::Check, "The health check has been failing since the change."};
+    m_hasCompared |= m_doubt.has_value();
+    m_doubt.reset();
+    m_trial.setCandidate(nullptr, now);
+    if (m_program == Program::Running && !fallBack(failure, now) && isLoaded() && !restoreRotations(failure, now))
+        restore(failure, now);
+}
+
+void Controller::followDoubt(Time now)
+{
+    if (!isRunning() || !m_trial.failsAt() || !doubtedLedger())
+        m_doubt.reset();
+    else if (!m_doubt)
+        m_doubt.emplace(m_options.ttl.value_or(0s), now);
+}
+
+/// Returns null unless a failing health check would be blamed only on stored versions that have been healthy.
+const Ledger *Controller::doubtedLedger() const
+{
+    const Ledger *doubted = nullptr;
+    for (const Ledger &ledger : m_ledgers) {
+        const Ledger::Entry *entry = ledger.likelyCause(HostCause::Check);
+        if (ledger.doubtState() == DoubtState::Comparing
+            || (entry && (!entry->isRegular() || !entry->evidence.mayBeGood())))
+            return nullptr;
+        if (entry && ledger.canAskPeers())
+            doubted = &ledger;
+    }
+    return doubted;
+}
+
+std::optional<Controller::Time> Controller::failsAt() const
+{
+    const std::optional<Time> time = m_trial.failsAt();
+    return time && m_doubt ? std::max(*time, m_doubt->fallsBackAt()) : time;
+}
+
+std::optional<DoubtState> Controller::doubtState() const
+{
+    if (m_doubt)
+        return m_hasCompared ? DoubtState::WaitingAgain : DoubtState::Waiting;
+    for (const DoubtState state : {DoubtState::Comparing, DoubtState::Excused}) {
+        if (std::ranges::count(m_ledgers, std::optional(state), &Ledger::doubtState) > 0)
+            return state;
+    }
+    return std::nullopt;
+}
+
+void Controller::exited(const RefusedVersion &failure, Time now)
+{
+    if (m_program != Program::Running)
+        return halt(m_program == Program::Restarting ? m_program : Program::Stopping, now);
+    const Exit exit = classifyExit(failure, now);
+    m_changedAt.reset();
+    if (exit == Exit::Terminated)
+        stoppedFromOutside(now);
+    if (exit == Exit::Success) {
+        m_endsOnPurpose = true;
+        shareHabits();
+        for (Ledger &ledger : m_ledgers)
+            ledger.succeed(now);
+    }
+    if (exit != Exit::Failure)
+        return stop(now);
+    // A reload may have killed the program, and the failure of its command may already have brought the old files back.
+    const bool wasReloading = hasCommand() && !isLoaded() && m_options.fallback > Duration();
+    const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
+    if (isExplained || fallBack(failure, now) || wasReloading || restoreRotations(failure, now)
+        || (failure.exitCode != 0 && skipQueues(!isHealthy())))
+        return halt(failure.exitCode == 0 && isJob() ? Program::Stopping : Program::Restarting, now);
+    restore(failure, now);
+    stop(now);
+}
+
+Controller::Exit Controller::classifyExit(const RefusedVersion &failure, Time now) const
+{
+    const bool hasRolloutFailed = std::ranges::any_of(m_ledgers, [](const Ledger &ledger) {
+        const Ledger::Entry *entry = ledger.likelyCause(HostCause::Exit);
+        return entry && entry->isOfRollout();
+    });
+    if (hasRolloutFailed)
+        return Exit::Failure;
+    if (failure.exitCode == 128 + SIGTERM)
+        return Exit::Terminated;
+    const auto isUnread = [](const Ledger &ledger) { return ledger.lastConfirmed() != nullptr; };
+    if (isJob() && std::ranges::any_of(m_ledgers, isUnread))
+        return Exit::Unclear;
+    if (failure.exitCode != 0 || (m_options.hasHealthCheck && m_trial.isStarting()))
+        return Exit::Failure;
+    if (m_changedAt && now < *m_changedAt + reactionTime)
+        return isJob() ? Exit::Unclear : Exit::Failure;
+    return m_lastCheck == Check::Failed ? Exit::Unclear : Exit::Success;
+}
+
+void Controller::stoppedFromOutside(Time now)
+{
+    const RefusedVersion failure{HostCause::Check, "It was stopped while its health check was failing."};
+    if (!isRunning() || isHealthy())
+        return;
+    // The next process would wait for a comparison again, and might be stopped as early.
+    if (m_doubt && advice() != DoubtAdvice::Keep && now >= m_trial.failsAt().value_or(Time::max()))
+        fallBack(failure, now);
+    bool isSecondStop = false;
+    for (Ledger &ledger : m_ledgers) {
+        if (const Ledger::Entry *entry = ledger.likelyCause(failure.cause); entry && entry->isOfRollout())
+            ledger.fallBack(failure, now);
+        else if (m_trial.isOverdue(now))
+            isSecondStop |= ledger.noteStop();
+    }
+    if (isSecondStop && !fallBack(failure, now))
+        restore(failure, now);
+}
+
+/// Blames all candidates, or else all stored versions on trial. Returns false if there is none.
+bool Controller::fallBack(const RefusedVersion &failure, Time now)
+{
+    std::vector<Ledger *> causes;
+    for (Ledger &ledger : m_ledgers) {
+        ledger.noteFailure(failure.cause, now);
+        if (ledger.likelyCause(failure.cause))
+            causes.push_back(&ledger);
+    }
+    const auto spareIfOthersRemain = [&](bool (*isSpared)(const Ledger::Entry &)) {
+        const auto matches = [&](const Ledger *ledger) { return isSpared(*ledger->likelyCause(failure.cause)); };
+        if (!std::ranges::all_of(causes, matches))
+            std::erase_if(causes, matches);
+    };
+    // A version that was never healthy must not take those of other applications with it that were healthy until then.
+    spareIfOthersRemain([](const Ledger::Entry &entry) { return entry.evidence.mayBeGood(); });
+    spareIfOthersRemain([](const Ledger::Entry &entry) { return entry.isRegular(); });
+    bool isExplained = false;
+    for (Ledger *ledger : causes)
+        isExplained |= ledger->fallBack(failure, now);
+    if (isExplained)
+        hurry();
+    return isExplained;
+}
+
+/// An old password may have been removed. That must not restore the versions that have fallen back with its rotation.
+bool Controller::restoreRotations(const RefusedVersion &failure, Time now)
+{
+    const bool comparesOthers = std::ranges::any_of(m_ledgers, [&failure](const Ledger &ledger) {
+        return ledger.isReturning() && !ledger.hasLeftRotation(failure.cause);
+    });
+    bool hasRestored = false;
+    for (Ledger &ledger : m_ledgers) {
+        if (comparesOthers && ledger.hasLeftRotation(failure.cause))
+            hasRestored |= ledger.restore(failure, now);
+    }
+    if (hasRestored)
+        hurry();
+    return hasRestored;
+}
+
+/// Call it only if no version is to blame, or two applications would bring each other's refused version back.
+bool Controller::restore(const RefusedVersion &failure, Time now)
+{
+    // A version that was refused for good gets only the time for one start.
+    const bool isLastResort = std::ranges::any_of(m_ledgers, &Ledger::withholdsStored);
+    const Duration firstPause = isLastResort ? m_trial.start().limitOfStored() : firstComparisonPause;
+    bool hasRestored = false;
+    for (Ledger &ledger : m_ledgers)
+        hasRestored |= ledger.restore(failure, now);
+    if (!hasRestored)
+        return false;
+    const auto has = [this](bool (Evidence::*matches)() const) {
+        return std::ranges::any_of(m_ledgers, [matches](const Ledger &ledger) { return ledger.hasRestored(matches); });
+    };
+    Duration pause = has(&Evidence::mayBeSlow) ? Duration() : maxComparisonPause;
+    if (has(&Evidence::isProbablyBad))
+        pause = m_comparisonPause = std::min(std::max(2 * m_comparisonPause, firstPause), maxComparisonPause);
+    if (failure.cause == HostCause::Check && m_trial.isStarting())
+        m_trial.start().extend(has(&Evidence::mayBeSlow));
+    shareHabits();
+    const Time end = now + std::max(pause, m_trial.start().limitOfStored());
+    m_comparesAgainAt = std::min(m_comparesAgainAt.value_or(end), end);
+    return true;
+}
+
+} // namespace nesoi::client
