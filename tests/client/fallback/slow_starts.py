@@ -72,19 +72,31 @@ class SlowStarts(StartTest):
 
 @needs("long")
 class SlowNewInstances(StartTest):
-    def test_one_that_arrives_during_turns_may_finish_its_start(self):
+    def setUp(self):
+        super().setUp()
         self.start_fleet("web1", "web2")
-        version = self.store(2)
+        self.version = self.store(2)
         eventually("a new instance would get the old version",
                    lambda: "start_version" in self.node.get(f"{SHOP}/rollout/turns?for=/srv/shop/web3&in=service"))
         self.delay_starts(OVER_A_MINUTE, "web3")
+
+    def test_one_that_arrives_during_turns_may_finish_its_start(self):
         self.start_instance("--start-timeout 2m", "web3")
         self.delay_starts(SLOW, "web3")
         eventually("its first start ends", (self.folder / "web3/healthy").exists, OVER_A_MINUTE + PATIENCE)
         self.assertEqual(self.starts("web3"), [1])
         for host in "web1", "web2", "web3":
-            self.await_serving(version, host)
+            self.await_serving(self.version, host)
             self.assertEqual(self.starts(host), [1, 2])
+
+    def test_without_start_timeout_it_loses_at_most_two_starts(self):
+        client = self.start_instance(host="web3")
+
+        def is_healthy() -> bool:
+            self.assertLessEqual(len(self.starts("web3")), 3, client.output())
+            return (self.folder / "web3/healthy").exists()
+
+        eventually("a start ends", is_healthy, 3 * OVER_A_MINUTE + PATIENCE)
 
 
 @needs("long", "redis")
