@@ -47,7 +47,8 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
          .excludes = {"--on-change", "--reload"}},
         {.synopsis = "--reload-timeout SECONDS",
          .target = &arguments.run.reloadTimeout,
-         .help = "The command fails if it takes longer than this.\nDefault: 30 for --reload, and 120 for --restart",
+         .help = "The command fails if it takes longer than this.\nDefault: 30 for --reload, and 120 plus "
+                 "--start-timeout\nfor --restart",
          .range = {0.1, 86400}},
         {"--verify [NAME=]COMMAND", &arguments.verifyCommands,
          "Uses a new file only if this command accepts it, such\nas 'nginx -t -c'. Its path is appended, or replaces "

@@ -29,7 +29,11 @@ Ledger &Controller::addLedger(Ledger::Options options, Ledger::Memory memory)
     options.probation = m_options.fallback;
     options.startTimeout = m_options.startTimeout;
     m_trial.start().recall(memory.habits.starts);
-    m_endsOnPurpose |= memory.habits.endsOnPurpose;
+    m_hasHistory |= !memory.versions.empty();
+    m_lastRun = std::max(m_lastRun, memory.habits.lastRun);
+    // A job may fail once for any reason, and may not run long enough to wait for a second trial.
+    if (isJob() && m_options.fallback > Duration())
+        memory.retryRefused();
     return m_ledgers.emplace_back(options, std::move(memory));
 }
 
@@ -224,6 +228,7 @@ void Controller::started(bool owesReload, Time now)
 {
     assert(m_program == Program::Prepared);
     m_program = Program::Running;
+    m_startedAt = now;
     if (m_changedAt)
         m_changedAt = now;
     if (m_comparesAgainAt) // A slow stop must not use up the time of a restored version.
@@ -324,7 +329,7 @@ Controller::Duration Controller::checked(bool isHealthy, Time now)
 void Controller::shareHabits()
 {
     for (Ledger &ledger : m_ledgers)
-        ledger.remember({m_options.hasHealthCheck ? m_trial.start().memory() : StartLimit::Memory(), m_endsOnPurpose});
+        ledger.remember({m_options.hasHealthCheck ? m_trial.start().memory() : StartLimit::Memory(), m_lastRun});
 }
 
 /// Lets the health checks decide on a candidate, or else on any version that is in doubt.
@@ -346,6 +351,10 @@ void Controller::followTrial(Time now)
 
 void Controller::restart(Time now)
 {
+    // On a new machine, nothing says how long a start takes, or that the earlier version would be better.
+    if (!m_hasHistory && m_options.hasHealthCheck && m_trial.start().knownLimit() == Duration() && m_trial.isStarting())
+        m_trial.start().extend(true);
+    shareHabits();
     m_changedAt = now;
     halt(Program::Restarting, now);
 }
@@ -378,7 +387,7 @@ void Controller::halt(Program next, Time now)
 
 std::optional<std::chrono::seconds> Controller::restartLimit(Duration stopTime) const
 {
-    const auto limit = std::chrono::ceil<std::chrono::seconds>(stopTime + knownStartLimit());
+    const auto limit = std::chrono::ceil<std::chrono::seconds>(stopTime + m_trial.start().knownLimit());
     return limit.count() > defaultRolloutTimeout ? std::optional(limit) : std::nullopt;
 }
 

@@ -146,7 +146,7 @@ public:
     [[nodiscard]] bool isFallingBack() const;
     [[nodiscard]] std::optional<DoubtState> doubtState() const;
     [[nodiscard]] DoubtAdvice advice() const { return m_doubt ? m_doubt->advice() : DoubtAdvice::Unheard; }
-    [[nodiscard]] Duration knownStartLimit() const { return m_trial.start().knownLimit(); }
+    [[nodiscard]] Duration expectedStart() const { return m_trial.start().expected(); }
     /// Returns how long the nodes should wait for a restart, unless their usual time is enough. stopTime: the longest
     /// time for the drain and the stop.
     [[nodiscard]] std::optional<std::chrono::seconds> restartLimit(Duration stopTime) const;
@@ -176,8 +176,9 @@ private:
     void halt(Program next, Time now);
     [[nodiscard]] Files compareFiles(Files renderings) const;
     [[nodiscard]] std::vector<SharedOffer> wantedVersions() const;
-    /// Returns whether exit code 0 may mean that work is done which must not be repeated.
-    [[nodiscard]] bool isJob() const { return m_endsOnPurpose && !m_options.hasHealthCheck; }
+    [[nodiscard]] bool isJob() const { return m_lastRun.count() > 0 && !m_options.hasHealthCheck; }
+    /// Returns whether the program has once succeeded, and this run has not been much shorter than that one.
+    [[nodiscard]] bool mayHaveFinished(Time now) const;
     [[nodiscard]] bool hasCommand() const { return m_options.notice >= Notice::ReloadCommand; }
     [[nodiscard]] bool isWriteDue(Time now) const { return m_writeAt && now >= *m_writeAt; }
 
@@ -191,7 +192,9 @@ private:
     Delivery m_delivery = Delivery::Loaded;
     Check m_firstCheck = Check::None;
     Check m_lastCheck = Check::None;
-    bool m_endsOnPurpose = false; ///< See Ledger::Habits.
+    std::chrono::seconds m_lastRun{}; ///< See Ledger::Habits.
+    bool m_hasHistory = false; ///< An earlier run has left versions. Compat(0.5.0): It has left no start time.
+    Time m_startedAt;
     std::optional<Time> m_changedAt; ///< When the program was last signalled, reloaded or restarted for a change
     std::optional<Time> m_writeAt; ///< Set while a change waits for --splay, or for another attempt
     std::optional<Time> m_comparesAgainAt;

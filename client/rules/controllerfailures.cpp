@@ -101,7 +101,8 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     if (exit == Exit::Terminated)
         stoppedFromOutside(now);
     if (exit == Exit::Success) {
-        m_endsOnPurpose = true;
+        m_lastRun
+            = std::clamp<std::chrono::seconds>(std::chrono::ceil<std::chrono::seconds>(now - m_startedAt), 1s, 24h);
         shareHabits();
         for (Ledger &ledger : m_ledgers)
             ledger.succeed(now);
@@ -111,11 +112,17 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     // A reload may have killed the program, and the failure of its command may already have brought the old files back.
     const bool wasReloading = hasCommand() && !isLoaded() && m_options.fallback > Duration();
     const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
+    const bool mustNotRepeat = failure.exitCode == 0 && (isJob() || mayHaveFinished(now));
     if (isExplained || fallBack(failure, now) || wasReloading || restoreRotations(failure, now)
         || (failure.exitCode != 0 && skipQueues(!isHealthy())))
-        return halt(failure.exitCode == 0 && isJob() ? Program::Stopping : Program::Restarting, now);
+        return halt(mustNotRepeat ? Program::Stopping : Program::Restarting, now);
     restore(failure, now);
     stop(now);
+}
+
+bool Controller::mayHaveFinished(Time now) const
+{
+    return m_lastRun > 0s && 4 * (now - m_startedAt) >= m_lastRun - 1s; // It is rounded up.
 }
 
 Controller::Exit Controller::classifyExit(const RefusedVersion &failure, Time now) const
@@ -134,7 +141,7 @@ Controller::Exit Controller::classifyExit(const RefusedVersion &failure, Time no
     if (failure.exitCode != 0 || (m_options.hasHealthCheck && m_trial.isStarting()))
         return Exit::Failure;
     if (m_changedAt && now < *m_changedAt + reactionTime)
-        return isJob() ? Exit::Unclear : Exit::Failure;
+        return mayHaveFinished(now) ? Exit::Unclear : Exit::Failure;
     return m_lastCheck == Check::Failed ? Exit::Unclear : Exit::Success;
 }
 
@@ -153,8 +160,10 @@ void Controller::stoppedFromOutside(Time now)
         else if (m_trial.isOverdue(now))
             isSecondStop |= ledger.noteStop();
     }
-    if (isSecondStop && !fallBack(failure, now))
-        restore(failure, now);
+    if (!isSecondStop || fallBack(failure, now))
+        return;
+    for (Ledger &ledger : m_ledgers)
+        ledger.restore(failure, now);
 }
 
 /// Blames all candidates, or else all stored versions on trial. Returns false if there is none.

@@ -45,6 +45,8 @@ public:
     [[nodiscard]] Duration limitOfStored(Duration firstLimit = {}) const;
     /// Returns the time that --start-timeout or earlier starts call for, or 0.
     [[nodiscard]] Duration knownLimit() const;
+    /// Returns the time within which a start is no cause for concern, or 0.
+    [[nodiscard]] Duration expected() const { return usesOption() ? m_option : m_lastStart * 3 / 2; }
     /// Returns 0 if no start was measured.
     [[nodiscard]] Duration lastStart() const { return m_lastStart; }
     [[nodiscard]] Memory memory() const;

@@ -93,8 +93,10 @@ TrialRule::Time TrialRule::deadline() const
 {
     // A rollout must learn of a failure before the host expires. Otherwise each version gets its full time.
     const Time earliest = m_candidate->isCandidate() ? Time() : m_triedSince;
+    // A fallback can cost two starts, which a much shorter outage is not worth.
+    const Duration patience = m_candidate->isCandidate() ? Duration() : m_start.lastStart() / 4;
     if (m_healthyAt)
-        return std::max(*m_healthyAt, earliest) + m_ttl * 3 / 4;
+        return std::max(*m_healthyAt, earliest) + std::max(m_ttl * 3 / 4, patience);
     if (m_candidate->timeout)
         return m_startedAt + std::chrono::ceil<Duration>(std::chrono::duration<double>(*m_candidate->timeout));
     // Without a measured start, the program gets as much time as the leader gives it.

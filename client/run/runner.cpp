@@ -168,7 +168,7 @@ void Runner::registerHost(std::vector<std::string> variables, bool isJustStarted
     m_reporter->setUnlisted(false);
     m_controller.beginChecks(isJustStarted, Clock::now());
     publish(true);
-    m_registration->start(std::move(variables), m_controller.knownStartLimit());
+    m_registration->start(std::move(variables), m_controller.expectedStart());
 }
 
 std::optional<Clock::duration> Runner::letHostExpire()

@@ -183,7 +183,19 @@ private Q_SLOTS:
         program.store("v2");
         program.pass(30s);
         program.startTimes["v1"] = 1s;
-        QCOMPARE(program.awaitHealth(), 51s);
+        QCOMPARE(program.awaitHealth().count(), 50 + 1 + 10 + 1); // It gets one more trial.
+    }
+
+    void aChangeDuringTheFirstStartOnAMachineGetsFiveMinutes()
+    {
+        Program program(1s);
+        program.run.reset();
+        program.startTimes = {{"v1", 200s}, {"v2", 200s}};
+        program.startNesoi();
+        program.pass(10s);
+        program.store("v2");
+        program.awaitHealth();
+        QCOMPARE(program.starts, "v1v2");
     }
 
     void theLongerLimitOutlastsARestartAndKeepsGrowing()
@@ -266,13 +278,14 @@ private Q_SLOTS:
         QCOMPARE(program.run->refused(), "none");
     }
 
-    void aStopOfTheFailingEarlierVersionBringsTheStoredOneBack()
+    void aSecondStopOfTheFailingEarlierVersionBringsTheStoredOneBack()
     {
         Program program(1s);
         program.startTimes = {{"v1", never}, {"v2", never}};
         program.store("v2");
         program.stopAndStartAfter(15s);
-        QCOMPARE(program.starts, "v2v1v2");
+        program.stopAndStartAfter(5s);
+        QCOMPARE(program.starts, "v2v1v1v2");
     }
 
     void sigtermForTheProgramItselfIsAStop()
@@ -314,8 +327,46 @@ private Q_SLOTS:
         program.startNesoiWith("v2");
         QVERIFY(program.exit(1));
         QVERIFY(!program.exit(0));
+        QCOMPARE(program.starts, "v2v1");
+    }
+
+    void aKnownJobTriesARefusedVersionInOneMoreRun()
+    {
+        Program program(0s, job);
+        program.exit(0);
+        for (int run = 0; run < 3; ++run) {
+            program.startNesoiWith("v2");
+            if (program.run->wanted() == "v2")
+                QVERIFY(program.exit(1));
+            QVERIFY(!program.exit(0));
+        }
+        QCOMPARE(program.starts, "v2v1v2v1v1");
+    }
+
+    void aRunThatIsMuchShorterThanTheLastOneIsAFailureButIsNotRepeated()
+    {
+        Program program(0s, restartedJob);
+        program.pass(1h);
+        program.exit(0);
         program.startNesoi();
-        QCOMPARE(program.starts, "v2v1v1");
+        program.store("v2");
+        QVERIFY(!program.exit(0));
+        QCOMPARE(program.run->refused(), "v2 exit");
+    }
+
+    void aJobWithAHealthCheckIsNotRepeatedEither()
+    {
+        for (const seconds startTime : {1s, never}) {
+            Program program(1s);
+            program.pass(7s);
+            program.exit(0);
+            program.startNesoi();
+            program.startTimes["v2"] = startTime;
+            program.store("v2");
+            program.pass(8s);
+            QVERIFY(!program.exit(0));
+            QCOMPARE(program.run->refused(), startTime == never ? "v2 exit" : "none");
+        }
     }
 
     void aKnownJobIsNotRepeatedEvenRightAfterAChange()

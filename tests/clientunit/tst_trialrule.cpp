@@ -86,6 +86,17 @@ private Q_SLOTS:
         QVERIFY(program.rule.failsAt() == healthyAt + 9s);
     }
 
+    void slowProgramOnProbationOutlastsAShortOutage()
+    {
+        Checked program;
+        program.now += 119s;
+        program.check("+");
+        program.reloadOnProbation();
+        const TrialRule::Time healthyAt = program.now;
+        program.check("--");
+        QVERIFY(program.rule.failsAt() == healthyAt + 30s);
+    }
+
     void successEndsTheDoubt()
     {
         Checked program;

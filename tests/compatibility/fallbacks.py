@@ -93,5 +93,17 @@ class Fallbacks(ReleaseTest):
                                   "sh", "-c", 'cat "$0"; ! grep -q 3 "$0"', file)
 
             self.assertEqual([run_job(self.present, b"1"), run_job(self.present, b"2")], ["1", "2"])
-            self.await_remembered("ends_on_purpose")
+            self.await_remembered("run_seconds")
             self.assertEqual(run_job(release, b"3"), "32")
+
+    @for_each_release(has_fallback)
+    def test_what_the_release_has_written_is_no_edit_to_keep(self, release: Build):
+        with self.cluster(self.present, 1) as cluster:
+            [node], file = cluster.nodes, self.folder / "shop"
+
+            def run(build: Build, config: bytes, *options: str) -> str:
+                node.put("/app/shop/config", config)
+                return self.nesoi(build, node, "run", "--app", f"shop={file}", *options, "--", "cat", file)
+
+            self.assertEqual([run(self.present, b"1", "--keep-edits"), run(release, b"2"),
+                              run(self.present, b"1", "--keep-edits")], ["1", "2", "1"])

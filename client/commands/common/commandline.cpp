@@ -20,6 +20,7 @@
 #include <chrono>
 #include <cmath>
 #include <cstdio>
+#include <cstdlib>
 #include <iterator>
 #include <set>
 #include <utility>
@@ -205,6 +206,8 @@ std::string convertValue(const Option &option, std::string &value)
     std::string problem;
     if (std::holds_alternative<int *>(option.target))
         problem = CLI::Range(static_cast<int>(option.range.min), static_cast<int>(option.range.max))(value);
+    else if (std::holds_alternative<double *>(option.target) && std::isnan(std::strtod(value.c_str(), nullptr)))
+        problem = "The value is not a number"; // CLI::Range would accept it.
     else if (std::holds_alternative<double *>(option.target))
         problem = CLI::Range(option.range.min, option.range.max)(value);
     if (!problem.empty())

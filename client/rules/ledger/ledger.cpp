@@ -32,10 +32,21 @@ bool isRefusal(const LedgerEntry &entry)
 
 } // namespace
 
+void Ledger::Memory::retryRefused()
+{
+    if (!refusal || refusal->version == retriedVersion)
+        return;
+    retriedVersion = refusal->version;
+    refusal.reset();
+    refused.reset();
+    comparison.reset();
+}
+
 Ledger::Ledger(Options options, Memory memory)
     : m_options(options)
     , m_healthyBefore(memory.healthyVersion)
     , m_stoppedVersion(memory.stoppedVersion)
+    , m_retriedVersion(memory.retriedVersion)
     , m_habits(memory.habits)
 {
     if (const std::optional<RefusedVersion> &refusal = memory.candidateRefusal)

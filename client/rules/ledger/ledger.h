@@ -50,7 +50,7 @@ public:
     /// What is known of the program, whatever its version.
     struct Habits {
         StartLimit::Memory starts{};
-        bool endsOnPurpose = false; ///< It has succeeded with exit code 0, as a job does.
+        std::chrono::seconds lastRun{}; ///< Until it has last succeeded with exit code 0, as a job does; or 0
 
         bool operator==(const Habits &) const = default;
     };
@@ -65,7 +65,11 @@ public:
         /// Set while `refusal` is only Comparing. The value is Evidence::missedStartTime().
         std::optional<std::chrono::seconds> comparison{};
         std::string stoppedVersion{}; ///< See noteStop().
+        std::string retriedVersion{}; ///< See retryRefused().
         Habits habits{};
+
+        /// Forgets the refusal, but only once for each version.
+        void retryRefused();
 
         bool operator==(const Memory &) const = default;
     };
@@ -124,8 +128,8 @@ public:
     void noteHealth(bool isChecked, Time now);
     /// The program has done its work and exited, which proves the version that it has had.
     void succeed(Time now);
-    /// Something else stops the failing program. Returns true if another version is worth a trial. A new one is
-    /// given up only at its second stop without any health in between.
+    /// Something else stops the failing program. Returns true if another version is worth a trial, because
+    /// this one was stopped before, without any health in between.
     [[nodiscard]] bool noteStop();
     void stop() { m_loadedAt.reset(); }
     void remember(Habits habits) { m_habits = habits; }
@@ -261,6 +265,7 @@ private:
     std::optional<Memory> m_memory; ///< Of the last run, until the nodes have had their chance to replace it
     std::string m_healthyBefore; ///< Its Memory::healthyVersion
     std::string m_stoppedVersion;
+    std::string m_retriedVersion;
     Habits m_habits;
 
     // What the nodes have said

@@ -75,9 +75,7 @@ const Ledger::Entry *Ledger::likelyCause(const HostCause &cause) const
 bool Ledger::noteStop()
 {
     const Entry *entry = likelyCause(HostCause::Check);
-    if (!entry) // In doubt, the stored version is better than an earlier one.
-        return hasEarlierVersion();
-    if (entry->evidence.mayBeGood())
+    if (entry ? entry->evidence.mayBeGood() : !hasEarlierVersion())
         return false;
     const bool isSecond = !m_stoppedVersion.empty() && m_stoppedVersion == usedVersion();
     m_stoppedVersion = isSecond ? std::string() : usedVersion();

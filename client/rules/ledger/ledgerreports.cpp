@@ -67,6 +67,7 @@ Ledger::Memory Ledger::memory() const
 {
     Memory memory = m_memory.value_or(Memory());
     memory.stoppedVersion = m_stoppedVersion;
+    memory.retriedVersion = m_retriedVersion;
     memory.habits = m_habits;
     if (storedVersion() < m_healthyBefore) // No node has sent that version in this run.
         memory.healthyVersion = m_healthyBefore;

@@ -46,6 +46,8 @@ void DeliveredFile::recallBase()
 {
     m_edits.load();
     const std::optional<EditMemory::Base> &base = m_edits.base();
+    if (base && WatchedFile::hasOtherRecord(m_path, base->bytes)) // An older release has written it since.
+        return m_edits.leaveBase(std::nullopt, {});
     if (!base || m_placement || !m_file.readEdit())
         return;
     m_file.assumeWritten(base->bytes);
@@ -264,7 +266,7 @@ bool DeliveredFile::restoreGoodFile()
     if (!good)
         return false;
     const std::optional<Error> problem = write(*good, true, {}, Overwrite::AlsoIfDiskIsFull);
-    log(problem ? problem->text : m_path + " has the version from before the rollout again.");
+    log(problem ? problem->text : m_path + " has its last good version again.");
     return !problem;
 }
 

@@ -46,7 +46,7 @@ public:
     /// Returns whether the program may start although that write has failed. Other causes need a correction.
     [[nodiscard]] bool allowsStartWithLastFile() const
     {
-        return isOutOfSpace() && m_options.hasProgram() && recordedFormat(m_path);
+        return m_file.hasDiskProblem() && m_options.hasProgram() && recordedFormat(m_path);
     }
     /// Puts the good version back if the file may have a candidate or placed bytes. Returns whether it had the former.
     bool restoreGoodFile();

@@ -6,6 +6,7 @@
 #include "base/regularfile.h"
 #include "net/eventloop.h"
 
+#include <cerrno>
 #include <optional>
 #include <string>
 
@@ -27,6 +28,8 @@ public:
                                const std::optional<FilePermissions> &permissions = {});
     /// Returns whether the last write has failed because of a full disk or a quota.
     [[nodiscard]] bool isOutOfSpace() const { return isLackOfSpace(m_error); }
+    /// Returns whether the disk is the cause, because it is full or read-only, and not the path or the permissions.
+    [[nodiscard]] bool hasDiskProblem() const { return isOutOfSpace() || m_error == EROFS; }
 
     /// Returns whether the path names something that does not store its content: a device, a FIFO or a descriptor.
     [[nodiscard]] bool isStream() const;

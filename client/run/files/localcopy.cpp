@@ -43,7 +43,7 @@ std::string documentOf(const SharedOffer &offer)
     return printCompact(jsonObject({{"config", content.values}, {"config_file", file.toMember(content.values)}}));
 }
 
-/// Returns 0 unless the value is a plausible time for a start.
+/// Returns 0 unless the value is a plausible number of seconds.
 std::chrono::seconds secondsIn(const ConfigValue &value)
 {
     const std::chrono::seconds time(std::strtoll(value.text.c_str(), nullptr, 10));
@@ -91,7 +91,11 @@ std::string LocalCopy::position() const
 Ledger::Memory LocalCopy::readMemory()
 {
     memoryFile(!m_options.keepsVersions()).remove(); // It would be outdated when the other options are used again.
-    const ConfigValue stored = parseResponse(memoryFile(m_options.keepsVersions()).read().value_or(""));
+    const std::string text = memoryFile(m_options.keepsVersions()).read().value_or("");
+    const ConfigValue stored = parseResponse(text);
+    if (!text.empty() && !stored.find("application"))
+        log("Warning: What the last run has remembered of /app/" + m_application.name
+            + " is damaged. The program cannot fall back until it has had a version again.");
     if (stored.at("application").text != m_application.name)
         return {};
     for (const ConfigValue &document : stored.at("earlier").children)
@@ -107,8 +111,9 @@ Ledger::Memory LocalCopy::readMemory()
     if (const ConfigValue *waited = stored.find("comparison_seconds"))
         m_memory.comparison = secondsIn(*waited);
     m_memory.stoppedVersion = stored.at("stopped").text;
+    m_memory.retriedVersion = stored.at("retried").text;
     m_memory.habits = {{secondsIn(stored.at("start_seconds")), secondsIn(stored.at("extended_start_seconds"))},
-                       stored.at("ends_on_purpose").text == "true"};
+                       secondsIn(stored.at("run_seconds"))};
     return m_memory;
 }
 
@@ -177,12 +182,14 @@ bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
         members["comparison_seconds"] = jsonNumber(memory.comparison->count());
     if (!memory.stoppedVersion.empty())
         members["stopped"] = jsonString(memory.stoppedVersion);
+    if (!memory.retriedVersion.empty())
+        members["retried"] = jsonString(memory.retriedVersion);
     if (const auto seconds = memory.habits.starts.lastStart.count(); seconds > 0)
         members["start_seconds"] = jsonNumber(seconds);
     if (const auto seconds = memory.habits.starts.extendedLimit.count(); seconds > 0)
         members["extended_start_seconds"] = jsonNumber(seconds);
-    if (memory.habits.endsOnPurpose)
-        members["ends_on_purpose"] = jsonBoolean(true);
+    if (const auto seconds = memory.habits.lastRun.count(); seconds > 0)
+        members["run_seconds"] = jsonNumber(seconds);
     const std::string text = printCompact(jsonObject(members));
     if (memory.versions.empty()) // A failed rollout should leave nothing in the program's folder.
         return !file.writeOutsideFolder(text).empty();

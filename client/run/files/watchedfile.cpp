@@ -311,6 +311,12 @@ bool WatchedFile::wasLastWritten(const std::string &path, const std::string &byt
     return readRecord(cacheEntryOf(WriteTarget::of(path).path, "written")).written == checksumOf(bytes);
 }
 
+bool WatchedFile::hasOtherRecord(const std::string &path, const std::string &bytes)
+{
+    const Checksum written = readRecord(cacheEntryOf(WriteTarget::of(path).path, "written")).written;
+    return !written.empty() && written != checksumOf(bytes);
+}
+
 WatchedFile::Record WatchedFile::readRecord(const CacheEntry &entry)
 {
     std::istringstream text(entry.read().value_or(""));

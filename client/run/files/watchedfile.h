@@ -54,11 +54,14 @@ public:
     [[nodiscard]] bool isDisplaced() const;
     [[nodiscard]] bool isStream() const { return !S_ISREG(m_entry.stx_mode) && m_writer.isStream(); }
     [[nodiscard]] bool isOutOfSpace() const { return m_writer.isOutOfSpace(); }
+    [[nodiscard]] bool hasDiskProblem() const { return m_writer.hasDiskProblem(); }
     /// Return the permissions that a write gives the file, unless it is new.
     [[nodiscard]] const std::optional<FilePermissions> &permissions() const { return m_record.permissions; }
     static std::optional<FilePermissions> recordedPermissions(const std::string &path);
     /// Returns whether the record says that the last write() had these bytes.
     static bool wasLastWritten(const std::string &path, const std::string &bytes);
+    /// Returns whether the cache knows that other bytes were written last.
+    static bool hasOtherRecord(const std::string &path, const std::string &bytes);
 
 private:
     using Status = struct statx;

@@ -78,7 +78,7 @@ std::optional<Error> readReloadCommand(RunArguments &arguments)
         return words.error();
     run.reloadCommand = *std::move(words);
     if (run.reloadTimeout <= 0)
-        run.reloadTimeout = run.reloadInterrupts ? 120 : 30;
+        run.reloadTimeout = run.reloadInterrupts ? 120 + run.startTimeout : 30; // A restart may wait for the start.
     return std::nullopt;
 }
 

@@ -89,6 +89,16 @@ class FullDisks(FragileTest):
         self.store({"value": 1})
         self.check_start("--template in=disk/file --on-change restart", {"value": 2})
 
+    def test_also_if_the_disk_is_read_only(self):
+        options = f"--app shop=disk/file --on-change restart {PATIENT}"
+        self.run_fragile(options).stop()
+        self.assertEqual(self.start("mount -o remount,bind,ro disk").exit_code(), 0)
+        version = self.store(2)
+        self.run_fragile(options)
+        self.await_refusal(version, "write")
+        self.assertEqual(self.start("mount -o remount,bind,rw disk").exit_code(), 0)
+        self.await_loaded(1, 1, 2)
+
     def test_without_a_last_file_it_cannot_start(self):
         self.fill()
         self.assertEqual(self.start("nesoi run --app shop=disk/file -- sh fragile").exit_code(), 1)

@@ -32,12 +32,12 @@ class JobRuns(RunTest):
         (self.folder / "outage").touch()
         self.assertEqual(self.run_job(3), ["2"])
 
-    def test_a_job_that_fails_falls_back_once_to_the_last_version_that_has_succeeded(self):
+    def test_a_job_that_fails_twice_keeps_the_last_version_that_has_succeeded(self):
         self.run_job()
         self.node.put(SHOP, {"config": 2})
         self.run_job()
         self.node.put(SHOP, {"config": "bad"})
-        self.assertEqual([self.run_job(), self.run_job()], [["bad", "2"], ["2"]])
+        self.assertEqual([self.run_job() for _ in range(3)], [["bad", "2"], ["bad", "2"], ["2"]])
         self.node.put(SHOP, {"config": 3})
         self.assertEqual(self.run_job(), ["3"])
 

@@ -74,6 +74,7 @@ class StopOptions(StopTest):
                                    ("--stop-signal KILL -- true", "use --stop-timeout"),
                                    ("--stop-timeout 0 -- true", "--stop-timeout"),
                                    ("--stop-timeout soon -- true", "--stop-timeout"),
+                                   ("--stop-timeout nan -- true", "--stop-timeout"),
                                    ("--srv a --stop-signal TERM", "--stop-signal needs a program"),
                                    ("--srv a --stop-timeout 5", "--stop-timeout needs a program")):
             self.assertIn(message, self.shell(f"nesoi run {arguments}", 2).stderr)

@@ -239,7 +239,7 @@ void SystemInstance::startProgram()
     if (m_world.script.isJob())
         return;
     m_controller->beginChecks(true, m_world.steadyNow());
-    m_host->expectStart(m_controller->knownStartLimit());
+    m_host->expectStart(m_controller->expectedStart());
     m_host->enter(InstanceState::Starting);
     m_checksAt = m_programStartedAt = m_world.now();
 }
