@@ -172,6 +172,7 @@ private:
     void shareHabits();
     bool fallBack(const RefusedVersion &failure, Time now);
     bool restoreRotations(const RefusedVersion &failure, Time now);
+    [[nodiscard]] bool needsLastResort(const HostCause &cause) const;
     bool restore(const RefusedVersion &failure, Time now);
     void halt(Program next, Time now);
     [[nodiscard]] Files compareFiles(Files renderings) const;

@@ -29,7 +29,7 @@ constexpr Controller::Duration reactionTime = 10s;
 /// Changes the version if the health checks have failed for too long.
 void Controller::followChecks(Time now)
 {
-    const bool mayNeedRefused = m_trial.isDown(now) && std::ranges::any_of(m_ledgers, &Ledger::withholdsStored);
+    const bool mayNeedRefused = m_trial.isDown(now) && needsLastResort(HostCause::Check);
     if (now >= failsAt().value_or(Time::max()) || mayNeedRefused)
         giveUpChecks(now);
     if (now >= m_comparesAgainAt.value_or(Time::max())) {
@@ -153,17 +153,20 @@ void Controller::stoppedFromOutside(Time now)
     // The next process would wait for a comparison again, and might be stopped as early.
     if (m_doubt && advice() != DoubtAdvice::Keep && now >= m_trial.failsAt().value_or(Time::max()))
         fallBack(failure, now);
-    bool isSecondStop = false;
+    // An earlier version needs no second stop if it is clearly late, because the stored one waits meanwhile.
+    const Duration margin = std::max<Duration>(m_options.ttl.value_or(0s), m_trial.start().lastStart() / 2);
+    bool givesUp = m_trial.start().isEarlier() && m_trial.isOverdue(now - margin);
     for (Ledger &ledger : m_ledgers) {
         if (const Ledger::Entry *entry = ledger.likelyCause(failure.cause); entry && entry->isOfRollout())
             ledger.fallBack(failure, now);
         else if (m_trial.isOverdue(now))
-            isSecondStop |= ledger.noteStop();
+            givesUp |= ledger.noteStop();
     }
-    if (!isSecondStop || fallBack(failure, now))
+    if (!givesUp || fallBack(failure, now))
         return;
+    const bool isLastResort = needsLastResort(failure.cause);
     for (Ledger &ledger : m_ledgers)
-        ledger.restore(failure, now);
+        ledger.restore(failure, isLastResort, now);
 }
 
 /// Blames all candidates, or else all stored versions on trial. Returns false if there is none.
@@ -200,31 +203,43 @@ bool Controller::restoreRotations(const RefusedVersion &failure, Time now)
     bool hasRestored = false;
     for (Ledger &ledger : m_ledgers) {
         if (comparesOthers && ledger.hasLeftRotation(failure.cause))
-            hasRestored |= ledger.restore(failure, now);
+            hasRestored |= ledger.restore(failure, false, now);
     }
     if (hasRestored)
         hurry();
     return hasRestored;
 }
 
+/// Returns whether a refused version is the only one that is left to try after a failure.
+bool Controller::needsLastResort(const HostCause &cause) const
+{
+    // With a health check, the next start shows whether an exit was more than a crash.
+    const bool isDown = cause == HostCause::Check || (cause == HostCause::Exit && !m_options.hasHealthCheck);
+    const auto isUndecided = [](const Ledger &ledger) { return ledger.isReturning() || ledger.restored(); };
+    return isDown && std::ranges::any_of(m_ledgers, &Ledger::withholdsStored)
+        && std::ranges::none_of(m_ledgers, isUndecided);
+}
+
 /// Call it only if no version is to blame, or two applications would bring each other's refused version back.
 bool Controller::restore(const RefusedVersion &failure, Time now)
 {
     // A version that was refused for good gets only the time for one start.
-    const bool isLastResort = std::ranges::any_of(m_ledgers, &Ledger::withholdsStored);
+    const bool isLastResort = needsLastResort(failure.cause);
     const Duration firstPause = isLastResort ? m_trial.start().limitOfStored() : firstComparisonPause;
     bool hasRestored = false;
     for (Ledger &ledger : m_ledgers)
-        hasRestored |= ledger.restore(failure, now);
+        hasRestored |= ledger.restore(failure, isLastResort, now);
     if (!hasRestored)
         return false;
     const auto has = [this](bool (Evidence::*matches)() const) {
-        return std::ranges::any_of(m_ledgers, [matches](const Ledger &ledger) { return ledger.hasRestored(matches); });
+        return std::ranges::any_of(m_ledgers, [matches](const Ledger &ledger) {
+            return ledger.restored() && (ledger.restored()->evidence.*matches)();
+        });
     };
     Duration pause = has(&Evidence::mayBeSlow) ? Duration() : maxComparisonPause;
     if (has(&Evidence::isProbablyBad))
         pause = m_comparisonPause = std::min(std::max(2 * m_comparisonPause, firstPause), maxComparisonPause);
-    if (failure.cause == HostCause::Check && m_trial.isStarting())
+    if (m_trial.isStarting() && (failure.cause == HostCause::Check || has(&Evidence::mayBeSlow)))
         m_trial.start().extend(has(&Evidence::mayBeSlow));
     shareHabits();
     const Time end = now + std::max(pause, m_trial.start().limitOfStored());

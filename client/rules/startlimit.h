@@ -49,6 +49,7 @@ public:
     [[nodiscard]] Duration expected() const { return usesOption() ? m_option : m_lastStart * 3 / 2; }
     /// Returns 0 if no start was measured.
     [[nodiscard]] Duration lastStart() const { return m_lastStart; }
+    [[nodiscard]] bool isEarlier() const { return m_isEarlier; }
     [[nodiscard]] Memory memory() const;
 
 private:

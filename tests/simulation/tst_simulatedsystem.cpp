@@ -131,6 +131,28 @@ private Q_SLOTS:
         QVERIFY2(violations.isEmpty(), violations.join('\n'));
     }
 
+    void rareEpisodesDoNoHarm_data()
+    {
+        QTest::addColumn<int>("seed");
+        QTest::newRow("a liveness probe meets a start that has grown") << 118;
+        QTest::newRow("a database moves while the disk is full") << 249;
+        QTest::newRow("a generator restarts new machines") << 1272;
+        QTest::newRow("a slow stop follows a database move") << 1705;
+        QTest::newRow("an undo arrives while a job fails") << 1881;
+        QTest::newRow("a short outage hits a slow program") << 2586;
+        QTest::newRow("the first version of a job is flawed") << 116000861;
+        QTest::newRow("the first version of a slow server is flawed") << 116002164;
+        QTest::newRow("the start grows while the other application is refused") << 116002242;
+        QTest::newRow("a liveness probe stops an old version after a move") << 116010995;
+    }
+
+    void rareEpisodesDoNoHarm()
+    {
+        QFETCH(const int, seed);
+        PlainComparison comparison(PlainComparison::checksOf(Setup::Fallback));
+        QCOMPARE(comparison.add({.seed = quint64(seed), .setup = Setup::Fallback}), std::vector<QByteArray>());
+    }
+
     void plainFilesPassAllChecks()
     {
         PlainComparison comparison(PlainComparison::checksOf(Setup::Plain));

@@ -138,8 +138,8 @@ public:
     /// Blames likelyCause(), so that another version is wanted. Returns false if there is none to return to.
     bool fallBack(const RefusedVersion &failure, Time now);
     /// No version explains the failure. Returns true if this shows that the earlier version is no better than a later
-    /// one, which is then Restored.
-    bool restore(const RefusedVersion &failure, Time now);
+    /// one, which is then Restored. isLastResort: this includes the version of withholdsStored().
+    bool restore(const RefusedVersion &failure, bool isLastResort, Time now);
     /// The service was down, and has come up with the earlier version. So a failed reload gets one more attempt.
     void retryReload();
     /// The common cause of the failures of both versions may have gone, so the earlier one is worth another look.
@@ -199,8 +199,8 @@ public:
     [[nodiscard]] bool hasReturnedFromReload() const;
     /// Returns whether the program has fallen back to other secrets than those with which it has last been healthy.
     [[nodiscard]] bool hasLeftRotation(const HostCause &cause) const;
-    /// Returns whether a version with this kind of evidence is Restored after failed health checks.
-    [[nodiscard]] bool hasRestored(bool (Evidence::*matches)() const) const;
+    /// Returns the last version that is Restored after an exit or failed health checks, or null.
+    [[nodiscard]] const Entry *restored() const;
     /// Returns whether the program has an earlier version because the stored one has failed. A change of its
     /// surroundings, such as a database that moves, can reverse that.
     [[nodiscard]] bool withholdsStored() const;

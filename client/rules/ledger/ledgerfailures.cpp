@@ -149,9 +149,9 @@ void Ledger::concludeComparison(const Entry &entry, Time now)
     }
 }
 
-bool Ledger::restore(const RefusedVersion &failure, Time now)
+bool Ledger::restore(const RefusedVersion &failure, bool isLastResort, Time now)
 {
-    const Entry *lastResort = withholdsStored() && !isReturning() ? storedEntry() : nullptr;
+    const Entry *lastResort = isLastResort && withholdsStored() ? storedEntry() : nullptr;
     bool isAnyRestored = false;
     for (const Entry &entry : m_entries) {
         // Without --fallback, only a late version is refused for an exit or a health check.
@@ -160,7 +160,7 @@ bool Ledger::restore(const RefusedVersion &failure, Time now)
         const bool isEarly = m_startingSince || (m_loadedAt && now < *m_loadedAt + patience);
         const bool isCleared = failure.cause == HostCause::Reload ? entry.hasFailedReload(Comparing)
                                                                   : (dependsOnEarlier(entry) && isReturning())
-                || (failure.cause == HostCause::Exit ? isEarly : &entry == lastResort);
+                || (failure.cause == HostCause::Exit && isEarly) || &entry == lastResort;
         if (!isCleared || entry.isCandidate() || !entry.hasFailedInProgram()
             || (failure.cause == HostCause::Check && entry.evidence.isResting(now)) || !hasFailed(entry.state())
             || isUsable(entry.state()))
@@ -205,11 +205,9 @@ bool Ledger::hasLeftRotation(const HostCause &cause) const
            });
 }
 
-bool Ledger::hasRestored(bool (Evidence::*matches)() const) const
+const Ledger::Entry *Ledger::restored() const
 {
-    return findLast([matches](const Entry &entry) {
-        return entry.isRestoredAfter(HostCause::Check) && (entry.evidence.*matches)();
-    });
+    return findLast([](const Entry &entry) { return entry.isRestoredAfter(HostCause::Check); });
 }
 
 void Ledger::compareAgain(HostCause::Kind cause)

@@ -113,7 +113,7 @@ void Checker::failed(HostCause::Kind cause)
         m_failedTexts.insert(m_candidate);
     const Duration patience = m_world.hasFallback() ? m_world.options.fallback : 60s;
     const bool isEarlyExit = cause == HostCause::Exit && m_loadedAt && m_world.now < *m_loadedAt + patience;
-    const bool isLastResort = m_world.hasFallback() && m_isFailing;
+    const bool isLastResort = m_world.hasFallback() && (m_isFailing || !m_world.options.hasHealthCheck);
     for (auto &[name, refusal] : m_refusals) {
         if (wasStored(name) && cause != HostCause::Reload && name != m_application.given->version())
             refusal.mayBeWithdrawn

@@ -28,6 +28,16 @@ QByteArray row(const QByteArray &name, std::span<const qint64> numbers)
     return text + " |\n";
 }
 
+/// Returns null if the episode needs no excuse, or has none.
+const char *excuseForCost(const Script::Episode &episode, double extraStarts)
+{
+    if (extraStarts <= PlainComparison::allowedStarts)
+        return nullptr;
+    if (episode.endsOldVersion && extraStarts <= 2 * PlainComparison::allowedStarts)
+        return "a write and a change of the world have cost up to two starts each";
+    return episode.beginsWithFlaw ? "a flawed version of an earlier episode is still stored" : nullptr;
+}
+
 } // namespace
 
 QByteArray PlainComparison::Episode::describe() const
@@ -64,11 +74,10 @@ std::vector<QByteArray> PlainComparison::add(const SystemScenario &scenario, con
                         .failedWithPlainFiles = plain.failedInEpisodes[number]};
         const double start = Traffic::requestsPerSecond * double(script.restartTime(scripted.startTime)) / second;
         episode.extraStarts = double(episode.failed - episode.failedWithPlainFiles) / start;
-        const int events = scripted.endsOldVersion ? 2 : 1; // The write, and the change of the world
-        if (episode.extraStarts > events * allowedStarts)
-            verdict.violations.emplace(Check::Cost, episode.describe());
+        if (const char *excuse = excuseForCost(scripted, episode.extraStarts))
+            ++verdict.cases[QByteArray("cost: excused: ") + excuse];
         else if (episode.extraStarts > allowedStarts)
-            ++verdict.cases["cost: excused: a write and a change of the world have cost up to two starts each"];
+            verdict.violations.emplace(Check::Cost, episode.describe());
         m_episodes.push_back(std::move(episode));
     }
     for (const auto &[name, count] : verdict.cases)

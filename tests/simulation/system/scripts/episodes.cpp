@@ -108,7 +108,8 @@ void EpisodeDrawer::drawProgram()
 
 void EpisodeDrawer::addEpisode()
 {
-    Script::Episode episode{.kind = {}, .begin = m_script.end, .hasFlaw = isFlawStored()};
+    Script::Episode episode{
+        .kind = {}, .begin = m_script.end, .hasFlaw = isFlawStored(), .beginsWithFlaw = isFlawStored()};
     if (m_startTime != m_grownStartTime && m_random.chance(0.6)) {
         m_startTime = m_grownStartTime;
         m_script.events.push_back({episode.begin + second, Grow, {}, m_startTime});

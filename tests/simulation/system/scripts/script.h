@@ -82,6 +82,7 @@ struct Script {
         VirtualTime end = 0;
         VirtualTime startTime = 0; ///< Of the program
         bool hasFlaw = false; ///< A flawed version is written, or is still stored at the beginning.
+        bool beginsWithFlaw = false; ///< So an instance may have no good version to fall back to.
         bool endsOldVersion = false; ///< An address closes, or new code comes.
     };
 
