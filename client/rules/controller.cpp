@@ -351,10 +351,6 @@ void Controller::followTrial(Time now)
 
 void Controller::restart(Time now)
 {
-    // On a new machine, nothing says how long a start takes, or that the earlier version would be better.
-    if (!m_hasHistory && m_options.hasHealthCheck && m_trial.start().knownLimit() == Duration() && m_trial.isStarting())
-        m_trial.start().extend(true);
-    shareHabits();
     m_changedAt = now;
     halt(Program::Restarting, now);
 }
@@ -376,6 +372,12 @@ void Controller::askedToExit()
 
 void Controller::halt(Program next, Time now)
 {
+    // On a new machine, nothing says how long a start takes, or that the earlier version would be better.
+    const bool isFirstStart = !m_hasHistory && m_trial.isStarting() && m_trial.start().knownLimit() == Duration();
+    if (isRunning() && m_options.hasChild && m_options.hasHealthCheck && isFirstStart) {
+        m_trial.start().extend(true);
+        shareHabits();
+    }
     m_program = next;
     if (!m_options.hasChild) // The service keeps running, and so does its reload command.
         return;

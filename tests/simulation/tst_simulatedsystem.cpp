@@ -144,6 +144,7 @@ private Q_SLOTS:
         QTest::newRow("the first version of a slow server is flawed") << 116002164;
         QTest::newRow("the start grows while the other application is refused") << 116002242;
         QTest::newRow("a liveness probe stops an old version after a move") << 116010995;
+        QTest::newRow("a new machine crashes until an undo") << 116021454;
     }
 
     void rareEpisodesDoNoHarm()

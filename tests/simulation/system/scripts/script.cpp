@@ -6,6 +6,7 @@
 #include <QByteArrayList>
 
 #include <algorithm>
+#include <cmath>
 
 namespace nesoi::simulation
 {
@@ -47,7 +48,7 @@ QByteArray describeConfig(const Script::Config &config)
 
 QByteArray inSeconds(VirtualTime time)
 {
-    return QByteArray::number(double(time / (100 * millisecond)) / 10) + " s";
+    return QByteArray::number(std::trunc(double(time) / (100 * millisecond)) / 10) + " s";
 }
 
 VirtualTime Script::restartTime(VirtualTime start) const
