@@ -162,11 +162,8 @@ void Controller::stoppedFromOutside(Time now)
         else if (m_trial.isOverdue(now))
             givesUp |= ledger.noteStop();
     }
-    if (!givesUp || fallBack(failure, now))
-        return;
-    const bool isLastResort = needsLastResort(failure.cause);
-    for (Ledger &ledger : m_ledgers)
-        ledger.restore(failure, isLastResort, now);
+    if (givesUp && !fallBack(failure, now))
+        restore(failure, now);
 }
 
 /// Blames all candidates, or else all stored versions on trial. Returns false if there is none.

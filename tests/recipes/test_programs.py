@@ -155,7 +155,7 @@ class Job(ProgramTest):
             self.store(config)
             self.assertEqual(self.run_line(line), [config])
         self.store("bad")
-        for starts in ["bad", "2"], ["2"]:
+        for starts in ["bad", "2"], ["bad", "2"], ["2"]:
             self.assertEqual(self.run_line(line), starts)
             self.assertIn("refused", self.log)
         self.store("3")

@@ -40,7 +40,7 @@ public:
     void recovers(const ResourcePath &host, int candidate);
     /// The leader may name this cause. isRefusal: the instance knows of the failure.
     void failed(const ResourcePath &host, int candidate, const QByteArray &cause, bool isRefusal);
-    /// An instance has seen its program fail with this version. Earlier versions never fail, so it is not acquitted.
+    /// An instance has seen its program fail with this version. Earlier versions never fail, so it is not restored.
     void refuses(const ResourcePath &host, const QByteArray &version) { m_refusals[host].insert(version); }
     void mayForgetRefusals(const ResourcePath &host) { m_refusals.erase(host); }
     [[nodiscard]] bool hasRefused(const ResourcePath &host, const QByteArray &version) const;

@@ -54,6 +54,7 @@ private Q_SLOTS:
         QTest::newRow("half refuse a version while another one restarts") << 99402556;
         QTest::newRow("a canary returns in a site that counts as lost") << 99200036;
         QTest::newRow("a version fails after the password of the other application was revoked") << 5189;
+        QTest::newRow("a reverted version loses its last comparison") << 116200433;
     }
 
     void rareSituationsKeepThePromises()
@@ -145,6 +146,7 @@ private Q_SLOTS:
         QTest::newRow("the start grows while the other application is refused") << 116002242;
         QTest::newRow("a liveness probe stops an old version after a move") << 116010995;
         QTest::newRow("a new machine crashes until an undo") << 116021454;
+        QTest::newRow("a liveness probe ends each comparison") << 116032002;
     }
 
     void rareEpisodesDoNoHarm()

@@ -138,10 +138,11 @@ void Ledger::concludeComparison(const Entry &entry, Time now)
     if (!provesNothing)
         return apply(entry, EarlierWorks);
     // The version gets another trial. But the instance serves now, so that needs a turn if it has peers.
+    // Only the stored version gets one.
     if (entry.isLate() && m_turn.reason() == TurnReason::Budget) {
         m_turn = TurnRule(TurnReason::Budget);
         enqueue(entry);
-    } else if (m_options.hasPeers && m_options.probation > Duration() && &entry == storedEntry()) {
+    } else if (m_options.hasPeers && m_options.probation > Duration()) {
         evidenceOf(entry).discardFailures();
         apply(entry, EarlierWorks);
     } else {

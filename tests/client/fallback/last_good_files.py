@@ -97,7 +97,7 @@ class FullDisks(FragileTest):
         self.run_fragile(options)
         self.await_refusal(version, "write")
         self.assertEqual(self.start("mount -o remount,bind,rw disk").exit_code(), 0)
-        self.await_loaded(1, 1, 2)
+        self.await_loaded(1, 2)
 
     def test_without_a_last_file_it_cannot_start(self):
         self.fill()
