@@ -161,13 +161,12 @@ private Q_SLOTS:
         Service service;
         for (const char *host : {"a", "b", "c", "d", "e"})
             service.failToWrite(host);
-        QByteArray turns;
-        for (int i = 0; i < 5; ++i) {
-            turns += service.next();
-            service.run(15);
+        for (const char *host : {"a", "b", "c", "d", "e"}) {
+            int secondsAtFront = 0;
+            for (int second = 0; second < 5 * 15; ++second)
+                secondsAtFront += service.place(host).batchesAhead == 0U ? 1 : 0;
+            QCOMPARE(secondsAtFront, 15);
         }
-        std::ranges::sort(turns);
-        QCOMPARE(turns, "abcde");
     }
 
     void nobodyFollowsAnInstanceThatCannotWrite()
