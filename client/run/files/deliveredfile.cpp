@@ -46,7 +46,7 @@ void DeliveredFile::recallBase()
 {
     m_edits.load();
     const std::optional<EditMemory::Base> &base = m_edits.base();
-    if (base && WatchedFile::hasOtherRecord(m_path, base->bytes)) // An older release has written it since.
+    if (base && m_file.wasWrittenWithOther(base->bytes)) // An older release has written it since.
         return m_edits.leaveBase(std::nullopt, {});
     if (!base || m_placement || !m_file.readEdit())
         return;

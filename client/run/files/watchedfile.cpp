@@ -55,11 +55,15 @@ std::string checksumOf(const WatchedFile::Content &content)
     return content ? std::to_string(stableHashOf(*content)) : "missing";
 }
 
+void setWrittenMark(const std::string &path, const std::string &mark)
+{
+    if (const Result<WriteTarget, Error> target = WriteTarget::checked(path))
+        lsetxattr(target->path.c_str(), writtenAttribute, mark.data(), mark.size(), 0);
+}
+
 void markAsWritten(const std::string &path)
 {
-    const std::string time = printFileTime(inodeStatusOf(path).stx_mtime);
-    if (const Result<WriteTarget, Error> target = WriteTarget::checked(path))
-        lsetxattr(target->path.c_str(), writtenAttribute, time.data(), time.size(), 0);
+    setWrittenMark(path, printFileTime(inodeStatusOf(path).stx_mtime));
 }
 
 } // namespace
@@ -107,7 +111,8 @@ void WatchedFile::assumeWritten(const std::string &bytes)
     expect(bytes);
     m_record.written = m_expectedSum;
     saveRecord();
-    compare();
+    if (compare()) // Even if nesoi has put the edit there, the next start must see it as one.
+        setWrittenMark(m_path, "edit");
 }
 
 bool WatchedFile::compare()
@@ -311,9 +316,10 @@ bool WatchedFile::wasLastWritten(const std::string &path, const std::string &byt
     return readRecord(cacheEntryOf(WriteTarget::of(path).path, "written")).written == checksumOf(bytes);
 }
 
-bool WatchedFile::hasOtherRecord(const std::string &path, const std::string &bytes)
+bool WatchedFile::wasWrittenWithOther(const std::string &bytes) const
 {
-    const Checksum written = readRecord(cacheEntryOf(WriteTarget::of(path).path, "written")).written;
+    // Without a cache, only an unedited file tells what was written.
+    const Checksum written = m_found == m_record.written ? m_found : readRecord(m_recordEntry).written;
     return !written.empty() && written != checksumOf(bytes);
 }
 

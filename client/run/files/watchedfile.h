@@ -60,8 +60,8 @@ public:
     static std::optional<FilePermissions> recordedPermissions(const std::string &path);
     /// Returns whether the record says that the last write() had these bytes.
     static bool wasLastWritten(const std::string &path, const std::string &bytes);
-    /// Returns whether the cache knows that other bytes were written last.
-    static bool hasOtherRecord(const std::string &path, const std::string &bytes);
+    /// Returns whether the last write of any run is known to have had other bytes.
+    [[nodiscard]] bool wasWrittenWithOther(const std::string &bytes) const;
 
 private:
     using Status = struct statx;
