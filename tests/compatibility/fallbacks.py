@@ -96,7 +96,7 @@ class Fallbacks(ReleaseTest):
             self.await_remembered("run_seconds")
             self.assertEqual(run_job(release, b"3"), "32")
 
-    @for_each_release(has_fallback)
+    @for_each_release(lambda release: release.level >= 4)  # Earlier ones leave no record of what they have written.
     def test_what_the_release_has_written_is_no_edit_to_keep(self, release: Build):
         with self.cluster(self.present, 1) as cluster:
             [node], file = cluster.nodes, self.folder / "shop"
