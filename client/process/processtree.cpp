@@ -229,7 +229,7 @@ void ProcessTree::terminateNext()
 void ProcessTree::applyDefaultTimeout(Clock::duration delay)
 {
     if (m_stop.timeout <= 0)
-        killAfter(delay + m_stop.timeoutOrDefault());
+        killAfter(delay + StopOptions::defaultTimeout);
 }
 
 /// A time that is already set stays.

@@ -294,8 +294,8 @@ Controller::ReloadFailure Controller::reloadFailed(const RefusedVersion &failure
 void Controller::beginChecks(bool isJustStarted, Time now)
 {
     m_trial.programStarted(now, isJustStarted);
-    for (Ledger &ledger : m_ledgers) {
-        if (isJustStarted)
+    if (isJustStarted) {
+        for (Ledger &ledger : m_ledgers)
             ledger.beginStart(now);
     }
     followTrial(now);

@@ -233,11 +233,12 @@ bool Controller::restore(const RefusedVersion &failure, Time now)
             return ledger.restored() && (ledger.restored()->evidence.*matches)();
         });
     };
-    Duration pause = has(&Evidence::mayBeSlow) ? Duration() : maxComparisonPause;
+    const bool mayBeSlow = has(&Evidence::mayBeSlow);
+    Duration pause = mayBeSlow ? Duration() : maxComparisonPause;
     if (has(&Evidence::isProbablyBad))
         pause = m_comparisonPause = std::min(std::max(2 * m_comparisonPause, firstPause), maxComparisonPause);
-    if (m_trial.isStarting() && (failure.cause == HostCause::Check || has(&Evidence::mayBeSlow)))
-        m_trial.start().extend(has(&Evidence::mayBeSlow));
+    if (m_trial.isStarting() && (failure.cause == HostCause::Check || mayBeSlow))
+        m_trial.start().extend(mayBeSlow);
     shareHabits();
     const Time end = now + std::max(pause, m_trial.start().limitOfStored());
     m_comparesAgainAt = std::min(m_comparesAgainAt.value_or(end), end);

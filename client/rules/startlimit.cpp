@@ -32,15 +32,14 @@ void StartLimit::measure(Duration time)
 void StartLimit::extend(bool isLikelySlow)
 {
     // A short outage may only have hit the earlier version's start. So that soon gets another quick look.
-    if (isLikelySlow && m_hasMeasured && m_extendedLimit == Duration()) {
-        m_extendedLimit = std::clamp(3 * knownLimit(), firstExtendedLimit, maxExtendedLimit);
-        return;
-    }
+    const bool isFirstRound = isLikelySlow && m_hasMeasured && m_extendedLimit == Duration();
     if (isLikelySlow)
-        m_extendedLimit = std::clamp(3 * knownLimit(), slowStartLimit, maxExtendedLimit);
+        m_extendedLimit
+            = std::clamp(3 * knownLimit(), isFirstRound ? firstExtendedLimit : slowStartLimit, maxExtendedLimit);
     else
         m_extendedLimit = std::max(m_extendedLimit, std::min(2 * limit(), slowStartLimit));
-    m_extendedEarlierLimit = m_extendedLimit;
+    if (!isFirstRound)
+        m_extendedEarlierLimit = m_extendedLimit;
 }
 
 StartLimit::Duration StartLimit::limit(Duration firstLimit) const

@@ -35,8 +35,8 @@ bool Ledger::withholdsStored() const
     const Entry *stored = storedEntry();
     if (!stored || stored->state() != Refused || m_options.probation == Duration() || !m_stored->failure.empty())
         return false;
-    const bool isCanary
-        = stored->isLate() && stored->evidence.secondTrials() == 0; // Its refusal may hold a write back.
+    // The refusal of a canary may hold a write back.
+    const bool isCanary = stored->isLate() && stored->evidence.secondTrials() == 0;
     return stored->hasFailedInUse() && !isCanary && !needsSecondTrial(*stored) && m_loaded
         && isUsable(m_loaded->state());
 }
@@ -158,13 +158,13 @@ bool Ledger::restore(const RefusedVersion &failure, bool isLastResort, Time now)
         // Without --fallback, only a late version is refused for an exit or a health check.
         const bool wasLate = m_options.probation == Duration() && entry.failure.cause != HostCause::Reload;
         const Duration patience = wasLate ? std::chrono::seconds(defaultRolloutTimeout) : m_options.probation;
-        const bool isEarly = m_startingSince || (m_loadedAt && now < *m_loadedAt + patience);
-        const bool isCleared = failure.cause == HostCause::Reload ? entry.hasFailedReload(Comparing)
-                                                                  : (dependsOnEarlier(entry) && isReturning())
-                || (failure.cause == HostCause::Exit && isEarly) || &entry == lastResort;
-        if (!isCleared || entry.isCandidate() || !entry.hasFailedInProgram()
-            || (failure.cause == HostCause::Check && entry.evidence.isResting(now)) || !hasFailed(entry.state())
-            || isUsable(entry.state()))
+        const bool isEarlyExit
+            = failure.cause == HostCause::Exit && (m_startingSince || (m_loadedAt && now < *m_loadedAt + patience));
+        const bool isNoWorse = (dependsOnEarlier(entry) && isReturning()) || isEarlyExit || &entry == lastResort;
+        const bool isCleared = failure.cause == HostCause::Reload ? entry.hasFailedReload(Comparing) : isNoWorse;
+        const bool isWithheld = hasFailed(entry.state()) && !isUsable(entry.state()) && entry.hasFailedInProgram();
+        const bool isResting = failure.cause == HostCause::Check && entry.evidence.isResting(now);
+        if (!isCleared || !isWithheld || isResting || entry.isCandidate())
             continue;
         const bool isAvailable
             = entry.offer->failure.empty() && (!m_stored || entry.offer->version() <= m_stored->version());
