@@ -49,26 +49,30 @@ void Controller::advanceTo(Time now)
         load(now);
     // A latecomer tries all its applications in one turn, because they may depend on each other.
     const bool hasTurn = std::ranges::count(m_ledgers, std::optional(LateState::Trying), &Ledger::lateState) > 0;
+    tryTogether();
     for (Ledger &ledger : m_ledgers) {
+        ledger.takeNext(isRunning() && m_trial.isFailing(now));
         ledger.advanceTo(now);
         ledger.losePatience(now);
         if (hasTurn)
             ledger.shareTurn(false);
     }
     followDoubt(now);
+    followScout(now);
     if (!isRunning() || isReloading() || isWriteDue(now))
         return;
-    if (m_trial.isFailing(now) && !isTrying() && skipQueues(false))
+    if (needsWaitingVersion(now) && skipQueues(true))
         return;
     followChecks(now);
+    tryTogether();
 }
 
 /// Returns true if a version that has waited for its turn gets it now.
-bool Controller::skipQueues(bool cannotStart)
+bool Controller::skipQueues(bool evenIfHeld)
 {
     bool hasSkipped = false;
     for (Ledger &ledger : m_ledgers)
-        hasSkipped |= ledger.skipQueue(cannotStart);
+        hasSkipped |= ledger.skipQueue(evenIfHeld);
     if (hasSkipped)
         hurry();
     return hasSkipped;
@@ -76,7 +80,7 @@ bool Controller::skipQueues(bool cannotStart)
 
 Controller::Queue Controller::queueOf(const Ledger &ledger) const
 {
-    if (m_doubt && doubtedLedger() == &ledger)
+    if ((m_doubt && doubtedLedger() == &ledger) || (m_scout && scoutedLedger() == &ledger))
         return Queue::Service;
     if (ledger.awaitedVersion().empty())
         return Queue::None;
@@ -87,13 +91,19 @@ std::chrono::seconds Controller::observePlace(Ledger &ledger, const TurnPlace &p
 {
     if (m_doubt && doubtedLedger() == &ledger)
         m_doubt->observe(place.advice, now);
+    if (m_scout && scoutedLedger() == &ledger)
+        observeScoutAdvice(place.scoutAdvice, now);
     const bool hasWaited = !ledger.awaitedVersion().empty();
-    ledger.observePlace(place, isHealthy(), now);
+    // A latecomer that has left discovery loses nothing by a restart. Nor does a service in which all are starting.
+    const TurnReason reason = ledger.turn().reason();
+    const bool isFree
+        = reason == TurnReason::Waves || (reason == TurnReason::Budget && place.isServiceDown && m_trial.isStarting());
+    ledger.observePlace(place, isFree && !isHealthy(), now);
     for (Ledger &other : m_ledgers) {
         if (hasWaited && ledger.awaitedVersion().empty())
             other.shareTurn(true);
     }
-    return m_doubt && advice() != DoubtAdvice::Keep ? 1s : ledger.turn().pause();
+    return m_scout || (m_doubt && advice() != DoubtAdvice::Keep) ? 1s : ledger.turn().pause();
 }
 
 Controller::Plan Controller::plan(Files renderings, Duration splay, Time now)
@@ -101,6 +111,8 @@ Controller::Plan Controller::plan(Files renderings, Duration splay, Time now)
     Plan plan{.versions = wantedVersions()};
     if (isReloading())
         return plan;
+    if (!isRunning() || compareFiles(renderings) != Files::NewHosts)
+        m_hostsTurn.reset();
     if (m_program == Program::Waiting || m_program == Program::Prepared)
         plan.action = planStart(renderings, now);
     else if (isRunning())
@@ -123,7 +135,7 @@ Controller::Action Controller::planStart(Files renderings, Time now)
         hurry();
         return Action::Prepare;
     }
-    if (files <= Files::Changed && isWriteDue(now)) // A candidate could not be written.
+    if (files <= Files::NewHosts && isWriteDue(now)) // A candidate could not be written.
         return Action::Prepare;
     // A child can start with the files that it had. A service beside this process has them anyway.
     const Files least = m_options.hasChild ? Files::Changed : Files::Renamed;
@@ -139,7 +151,11 @@ Controller::Action Controller::planChange(Files renderings, Duration splay, Time
     const Files files = compareFiles(renderings);
     if (now >= m_reloads.retryAt().value_or(Time::max()) && retryReload(now))
         return Action::Retry;
-    if (files <= Files::Changed) {
+    if (files == Files::NewHosts && awaitsTurnForHosts(now)) {
+        m_writeAt.reset();
+        return Action::Wait;
+    }
+    if (files <= Files::NewHosts) {
         const bool isDue = isWriteDue(now);
         m_writeAt = m_writeAt.value_or(now + splay);
         return isDue ? Action::Write : Action::Wait;
@@ -154,6 +170,20 @@ Controller::Action Controller::planChange(Files renderings, Duration splay, Time
     if (m_options.notice != Notice::None)
         m_changedAt = now;
     return Action::Announce;
+}
+
+bool Controller::awaitsTurnForHosts(Time now)
+{
+    const auto hasTurn
+        = [](const Ledger &ledger) { return ledger.wanted() != ledger.written() && ledger.wanted()->isCandidate(); };
+    if (!m_options.interrupts || !m_options.ttl || !isLoaded() || m_trial.isFailing(now)
+        || std::ranges::any_of(m_ledgers, hasTurn))
+        return false;
+    if (!m_hostsTurn)
+        m_hostsTurn.emplace(now);
+    if (m_hostsTurn->hasCome() && !m_hostsTurn->waitsSince().empty() && !m_writeAt)
+        hurry(); // The queue has spread the restarts, and would not wait for --splay.
+    return !m_hostsTurn->hasCome();
 }
 
 /// Returns false if this attempt is left out.

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "rules/doubtrule.h"
+#include "rules/hoststurn.h"
 #include "rules/ledger/ledger.h"
 #include "rules/reloadrule.h"
 #include "rules/trialrule.h"
@@ -31,6 +32,7 @@ public:
     enum class Notice { None, Direct, ReloadCommand, RestartCommand };
     struct Options {
         Notice notice = Notice::None;
+        bool interrupts = false; ///< The notice takes the program out of discovery.
         bool hasChild = true;
         bool hasHealthCheck = false; ///< Otherwise each check passes.
         std::optional<std::chrono::seconds> ttl{}; ///< Nothing without a host. Then there are no checks at all.
@@ -52,6 +54,7 @@ public:
         Unavailable, ///< A first rendering or verification is pending.
         Unwritten,
         Changed,
+        NewHosts, ///< Only the hosts in a template differ, and most of the old ones still exist.
         Renamed, ///< Only the names of versions differ.
         HeldBack, ///< New hosts wait for Action::Retry.
         Current,
@@ -95,6 +98,8 @@ public:
     [[nodiscard]] Queue queueOf(const Ledger &ledger) const;
     /// A node has responded. place: empty if it has refused the request. Returns the time until the next one.
     std::chrono::seconds observePlace(Ledger &ledger, const TurnPlace &place, Time now);
+    /// Returns null unless a restart for new hosts waits for its turn.
+    [[nodiscard]] HostsTurn *hostsTurn() { return m_hostsTurn ? &*m_hostsTurn : nullptr; }
 
     void written(Ledger &ledger, const SharedOffer &offer, Time now);
     void renderingChanged() { m_delivery = Delivery::Written; }
@@ -163,7 +168,14 @@ private:
     void load(Time now);
     void followTrial(Time now);
     void followDoubt(Time now);
-    bool skipQueues(bool cannotStart);
+    void followScout(Time now);
+    void observeScoutAdvice(std::optional<DoubtAdvice> advice, Time now);
+    [[nodiscard]] const Ledger *scoutedLedger() const;
+    [[nodiscard]] bool mayTryStored(Time now) const { return !m_scout || now >= m_scout->switchesAt(); }
+    [[nodiscard]] bool needsWaitingVersion(Time now) const;
+    bool skipQueues(bool evenIfHeld);
+    void tryTogether();
+    [[nodiscard]] bool awaitsTurnForHosts(Time now);
     [[nodiscard]] const Ledger *doubtedLedger() const;
     [[nodiscard]] std::optional<Time> failsAt() const;
     void followChecks(Time now);
@@ -187,6 +199,8 @@ private:
     std::list<Ledger> m_ledgers;
     TrialRule m_trial;
     std::optional<DoubtRule> m_doubt;
+    std::optional<DoubtRule> m_scout; ///< Decides when a failing program tries the stored version that it lacks.
+    std::optional<HostsTurn> m_hostsTurn;
     bool m_hasCompared = false; ///< Since the last check that has passed
     ReloadRule m_reloads;
     Program m_program = Program::Waiting;

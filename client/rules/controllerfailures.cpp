@@ -29,7 +29,7 @@ constexpr Controller::Duration reactionTime = 10s;
 /// Changes the version if the health checks have failed for too long.
 void Controller::followChecks(Time now)
 {
-    const bool mayNeedRefused = m_trial.isDown(now) && needsLastResort(HostCause::Check);
+    const bool mayNeedRefused = m_trial.isDown(now) && needsLastResort(HostCause::Check) && mayTryStored(now);
     if (now >= failsAt().value_or(Time::max()) || mayNeedRefused)
         giveUpChecks(now);
     if (now >= m_comparesAgainAt.value_or(Time::max())) {
@@ -75,10 +75,69 @@ const Ledger *Controller::doubtedLedger() const
     return doubted;
 }
 
+void Controller::followScout(Time now)
+{
+    if (!isRunning() || m_lastCheck != Check::Failed || !scoutedLedger())
+        m_scout.reset();
+    else if (!m_scout)
+        m_scout.emplace(Duration(m_options.ttl.value_or(0s)) / 2, now); // It may be about to recover by itself.
+}
+
+/// Returns the first ledger whose stored version a failing program could try, or is trying again. May return null.
+const Ledger *Controller::scoutedLedger() const
+{
+    const auto ledger = std::ranges::find_if(m_ledgers, [](const Ledger &one) {
+        const bool isRetrying = one.restored() && one.restored()->evidence.isProbablyBad();
+        return one.canAskPeers() && (one.mayBeginTurn() || one.withholdsStored() || isRetrying);
+    });
+    return ledger == m_ledgers.end() ? nullptr : &*ledger;
+}
+
+/// Returns whether the program fails, so that it should try a version that waits for its turn or is held back.
+bool Controller::needsWaitingVersion(Time now) const
+{
+    const auto isInTrial = [](const Ledger &ledger) { return ledger.isTrying() && !ledger.restored(); };
+    if (isHealthy() || std::ranges::any_of(m_ledgers, isInTrial))
+        return false;
+    // A liveness probe may stop the program each time before its failure is certain.
+    if (m_trial.isStarting() && std::ranges::any_of(m_ledgers, &Ledger::wasStoppedFailing))
+        return true;
+    return (m_trial.isFailing(now) || std::ranges::any_of(m_ledgers, &Ledger::restored)) && mayTryStored(now);
+}
+
+void Controller::observeScoutAdvice(std::optional<DoubtAdvice> advice, Time now)
+{
+    // The others have recovered with the earlier version, so this one need not wait for the end of its pause.
+    const bool haveRecovered = m_scout->advice() == DoubtAdvice::Keep && advice == DoubtAdvice::Follow;
+    m_scout->observe(advice, now);
+    if (haveRecovered && m_comparesAgainAt) {
+        const Time earliest = std::max(m_scout->switchesAt(), m_startedAt + m_trial.start().limitOfStored());
+        m_comparesAgainAt = std::min(*m_comparesAgainAt, earliest);
+    }
+}
+
+/// Versions of two applications may need each other, like a certificate and its key.
+void Controller::tryTogether()
+{
+    if (std::ranges::none_of(m_ledgers, &Ledger::hasFailedAlone))
+        return;
+    bool hasPartner = false;
+    for (Ledger &ledger : m_ledgers) {
+        const bool joins = !ledger.hasFailedAlone() && ledger.mayJoinTrial();
+        if (joins)
+            ledger.tryTogether();
+        hasPartner |= joins;
+    }
+    for (Ledger &ledger : m_ledgers) {
+        if (ledger.hasFailedAlone())
+            hasPartner ? ledger.tryTogether() : ledger.acceptFailure();
+    }
+}
+
 std::optional<Controller::Time> Controller::failsAt() const
 {
     const std::optional<Time> time = m_trial.failsAt();
-    return time && m_doubt ? std::max(*time, m_doubt->fallsBackAt()) : time;
+    return time && m_doubt ? std::max(*time, m_doubt->switchesAt()) : time;
 }
 
 std::optional<DoubtState> Controller::doubtState() const

@@ -17,9 +17,9 @@ void DoubtRule::observe(std::optional<DoubtAdvice> advice, Time now)
         m_patienceEnd = now + patience;
 
     if (m_advice == Alone || (m_advice == Compare && now >= m_advisedSince + gatheringTime))
-        m_fallsBackAt = now;
+        m_switchesAt = now;
     else
-        m_fallsBackAt = m_advice == Follow ? m_advisedSince + m_ttl : m_patienceEnd;
+        m_switchesAt = m_advice == Follow ? m_advisedSince + m_followDelay : m_patienceEnd;
 }
 
 } // namespace nesoi::client

@@ -11,8 +11,8 @@
 namespace nesoi::client
 {
 
-/// Decides when an instance falls back from a version that has been healthy, and whose health check now fails. A
-/// database may be the cause, so one instance tries the earlier version for all. It has no I/O and no clock.
+/// Decides when an instance whose health check fails switches to its other version, which may be the earlier or the
+/// stored one. A database may be the cause, so one instance tries that for all. It has no I/O and no clock.
 class DoubtRule
 {
 public:
@@ -22,21 +22,22 @@ public:
     /// An instance that is told to compare first waits for the reports of those that have failed with it.
     static constexpr std::chrono::seconds gatheringTime{2};
 
-    DoubtRule(std::chrono::seconds ttl, Time now)
-        : m_ttl(ttl)
-        , m_fallsBackAt(now + patience)
+    /// followDelay: how long it keeps its version after another instance has recovered with the other one.
+    DoubtRule(Time::duration followDelay, Time now)
+        : m_followDelay(followDelay)
+        , m_switchesAt(now + patience)
     {
     }
 
     /// advice: nothing if the node cannot give any.
     void observe(std::optional<DoubtAdvice> advice, Time now);
-    [[nodiscard]] Time fallsBackAt() const { return m_fallsBackAt; }
+    [[nodiscard]] Time switchesAt() const { return m_switchesAt; }
     [[nodiscard]] DoubtAdvice advice() const { return m_advice; }
 
 private:
-    std::chrono::seconds m_ttl;
-    Time m_fallsBackAt;
-    Time m_patienceEnd = m_fallsBackAt;
+    Time::duration m_followDelay;
+    Time m_switchesAt;
+    Time m_patienceEnd = m_switchesAt;
     DoubtAdvice m_advice = DoubtAdvice::Unheard;
     Time m_advisedSince;
 };

@@ -217,13 +217,15 @@ HostNotes ApplicationSet::notes() const
                     .lateStates = collect(&ApplicationWatch::lateState),
                     .doubt = m_controller.doubtState(),
                     .restartLimit = m_controller.restartLimit(longestStopOf(m_options))};
+    if (const HostsTurn *turn = m_controller.hostsTurn())
+        notes.awaitsHostsSince = turn->waitsSince();
     std::string edited = "a template";
     for (const ApplicationWatch &watch : m_watches) {
         notes.waitCauses[watch.path()] = watch.waitCause();
         if (const SharedOffer &confirmed = watch.ledger().lastConfirmed())
             notes.lastConfirmed[watch.path()] = confirmed->version();
-        if (const std::optional<TurnState> turn = watch.ledger().turnState())
-            notes.turns[watch.path()] = {watch.ledger().storedVersion(), *turn};
+        if (const std::optional<TurnReport> turn = watch.ledger().turnReport())
+            notes.turns[watch.path()] = *turn;
         for (const SharedOffer &fallback : watch.ledger().fallbacks()) {
             if (!fallback->configuration.pins.empty() && !fallback->version().empty())
                 notes.fallbacks[watch.path()].push_back(fallback->version());

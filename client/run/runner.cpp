@@ -20,6 +20,7 @@ Controller::Options controllerOptionsOf(const RunOptions &options)
     const Controller::Notice command = options.reloadInterrupts ? RestartCommand : ReloadCommand;
     const Controller::Notice other = options.onChange == RunOptions::OnChange::Nothing ? None : Direct;
     return {.notice = options.reloads() ? command : other,
+            .interrupts = options.reloadInterrupts || options.onChange == RunOptions::OnChange::Restart,
             .hasChild = options.hasProgram(),
             .hasHealthCheck = options.hasHealthCheck(),
             .ttl = options.host ? std::optional(1s * options.host->ttl) : std::nullopt,
@@ -44,6 +45,7 @@ Runner::Runner(Nodes nodes, RunOptions options)
         return;
     m_registration.emplace(m_loop, m_nodes, *m_options.host);
     m_reporter.emplace(m_loop, m_nodes, m_options.host->path(), m_applications);
+    m_hostsTurn.emplace(m_loop, m_nodes, m_options.host->path(), m_controller, [this] { reconcile(); });
     m_registration->setCheckObserver([this](bool isHealthy) {
         afterCheck(isHealthy);
         reconcileSoon();
@@ -93,6 +95,8 @@ void Runner::reconcile()
         carryOut(plan);
     } while (plan.action != Controller::Action::Wait);
     m_nextStep.setDue(m_controller.dueTime());
+    if (m_hostsTurn)
+        m_hostsTurn->follow();
     const bool isCurrent = m_controller.isRunning() && m_controller.isLoaded();
     if (isCurrent)
         m_applications.confirmLoad();

@@ -8,6 +8,7 @@
 #include "run/host/rolloutreporter.h"
 #include "run/reloader.h"
 #include "run/run.h"
+#include "run/watches/hoststurnwatch.h"
 
 #include <functional>
 #include <optional>
@@ -77,6 +78,7 @@ private:
     void carryOut(const Controller::Plan &plan);
 
     std::optional<PreferredNode> m_preferredNode;
+    std::optional<HostsTurnWatch> m_hostsTurn;
     Timer m_nextStep;
 };
 

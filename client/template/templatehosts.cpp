@@ -288,4 +288,25 @@ SelectedHosts selectHosts(const ConfigValue &hosts, const HostSelection &selecti
     return selected;
 }
 
+bool areMostGone(const ConfigValue &before, const ConfigValue &after)
+{
+    const auto identityOf
+        = [](const ConfigValue &entry) { return entry.at("name").text + printCompact(entry.at("endpoints")); };
+    std::map<std::string, const ConfigValue *> entries;
+    for (const ConfigValue &entry : after.children)
+        entries.emplace(identityOf(entry), &entry);
+    std::size_t gone = 0;
+    for (const ConfigValue &entry : before.children) {
+        const auto found = entries.find(identityOf(entry));
+        const auto hasLostHosts = [&found](const ConfigValue &member) {
+            return member.key.starts_with("hosts") && areMostGone(member, found->second->at(member.key));
+        };
+        if (found == entries.end())
+            ++gone;
+        else if (!entry.find("endpoints") && std::ranges::any_of(entry.children, hasLostHosts))
+            return true;
+    }
+    return before.children.empty() ? !after.children.empty() : 2 * gone > before.children.size();
+}
+
 } // namespace nesoi::client

@@ -54,4 +54,8 @@ struct SelectedHosts {
 /// hosts: from HostReader.
 SelectedHosts selectHosts(const ConfigValue &hosts, const HostSelection &selection);
 
+/// Compares two lists of hosts, or of services with such lists. Returns true if more than half of the entries of a list
+/// have left or moved, or if an empty list has got some.
+bool areMostGone(const ConfigValue &before, const ConfigValue &after);
+
 } // namespace nesoi::client

@@ -22,13 +22,15 @@ namespace nesoi
 ///     Knows keep-alives, and tokens with `trust`, `quota` or previous secrets.
 ///  3. Keeps the floors of services. Knows health reports, acknowledgements and sites.
 ///  4. Knows the states of instances in health reports, and declared voters.
-constexpr int currentLevel = 4;
+///  5. Orders the turns of a service by TurnOrder::LongestWait.
+constexpr int currentLevel = 5;
 constexpr int keepAliveLevel = 2;
 constexpr int identityLevel = 2;
 constexpr int siteLevel = 3; ///< Waves, and patches in all formats and in rollouts.
 constexpr int safeguardLevel = 3; ///< Floors, reverts, retries, urgent rollouts, and the ban on untested changes.
 constexpr int instanceStateLevel = 4;
 constexpr int votersLevel = 4;
+constexpr int turnOrderLevel = 5;
 
 /// How much of the cluster's data a node has.
 enum class DataState : quint8 {

@@ -105,6 +105,8 @@ ReportedVersions::Map ReportedVersions::parse(const Record &host)
     for (const auto &[path, turn] : entriesByApplication(host, host_attribute::turn)) {
         reported[path].turnState = parseEnumName<TurnState>(turnStateNames, turn.at("state").text);
         reported[path].turnVersion = parseMoment(toByteArray(turn.at("version").text)).value_or(0);
+        reported[path].turnSince = parseMoment(toByteArray(turn.at("since").text)).value_or(0);
+        reported[path].hasRunBefore = flagMember(turn, "undo");
     }
     for (const auto &[path, fallbacks] : entriesByApplication(host, host_attribute::fallback)) {
         constexpr size_t maxFallbacks = 3;

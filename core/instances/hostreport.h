@@ -55,6 +55,8 @@ struct ReportedVersions {
     std::optional<WaitCause> waitCause{};
     std::optional<TurnState> turnState{};
     qint64 turnVersion = 0;
+    qint64 turnSince = 0; ///< The first version for which it has waited since its last trial
+    bool hasRunBefore = false; ///< It has served with the content of `turnVersion`.
     std::vector<qint64> fallbacks{}; ///< Only those that pin secrets.
 
     /// Leaves out all that is no version of an application, because any client may write these attributes.

@@ -40,11 +40,9 @@ DoubtAdvice Doubts::adviceFor(const Instance &instance, const ReportedVersions &
     return !m_isComparing && m_scout && m_scout->second == instance.path ? DoubtAdvice::Compare : DoubtAdvice::Wait;
 }
 
-/// An instance that has begun to fail much later probably has another cause.
 bool Doubts::isExcused(const Instance &instance) const
 {
-    constexpr qint64 sameOutage = 15'000'000;
-    return m_excusedSince && instance.since < *m_excusedSince + sameOutage;
+    return m_excusedSince && isSameOutage(instance.since, *m_excusedSince);
 }
 
 } // namespace nesoi

@@ -9,6 +9,12 @@
 namespace nesoi
 {
 
+/// An instance that has begun to fail much later than another one probably has another cause.
+[[nodiscard]] constexpr bool isSameOutage(qint64 failsSince, qint64 otherFailsSince)
+{
+    return failsSince < otherFailsSince + 15'000'000;
+}
+
 /// What the instances of one application in one service and site have found out about failing health checks. One of
 /// them tries the earlier version for all (docs/internals/turns.md).
 class Doubts

@@ -31,6 +31,7 @@ public:
     /// Like placeOf(), but in the queue of the service. For a latecomer, the limits of its site apply, too.
     [[nodiscard]] std::optional<TurnPlace> placeInService(const ResourcePath &application, const ResourcePath &host,
                                                           qint64 now);
+    [[nodiscard]] ServiceTurns &services() { return m_services; }
 
 private:
     using GroupName = std::pair<ResourcePath, std::string>; ///< A service and a site.

@@ -3,8 +3,6 @@
 
 #include "turns/serviceturns.h"
 
-#include "common/api/instances/hostattributes.h"
-#include "common/files/formats/format.h"
 #include "instances/watchedhost.h"
 #include "resource/policy.h"
 #include "resource/statusrecords.h"
@@ -13,6 +11,7 @@
 #include "turns/queueorder.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace nesoi
 {
@@ -22,7 +21,6 @@ namespace
 
 constexpr qint64 serviceReadingPause = 900'000;
 constexpr qint64 maxServiceBreak = 10'000'000;
-constexpr size_t refusalsForHold = 2;
 constexpr InstanceShare shareWithoutBudget{25, true};
 
 /// A host stays alive for most of its ttl after its instance has reported a failure.
@@ -49,93 +47,6 @@ bool takesTurnsInService(const Store &store, const Record &application, const Re
     return !skipsTurns && restartBudgetOf(store, service);
 }
 
-bool ServiceTurns::Member::isDownTooLong(qint64 now) const
-{
-    return !instance.isAlive() && std::abs(now - instance.since) > maxInterruptionOf(startTimeout);
-}
-
-// ---- One version
-
-bool ServiceTurns::Trials::admits(const QByteArray &host) const
-{
-    const auto waiter = waiters.find(host);
-    return waiter != waiters.end() && !isHeld && (hasPassed || (waiter->second == 0 && !isRunning && !isDeferred));
-}
-
-const ServiceTurns::Trials &ServiceTurns::Change::trialsOf(const ReportedVersions &versions) const
-{
-    return versions.turnFor(*application) >= TurnState::Suspected ? second : first;
-}
-
-/// Returns whether the rollout is about to interrupt an instance.
-bool ServiceTurns::Change::isInRollout(const Member &member, const ReportedVersions &versions) const
-{
-    if (!seats)
-        return false;
-    const RolloutPart part = seats->partOf(asStd(member.instance.path.text()));
-    const std::optional<qint64> candidate = parseMoment(toByteArray(part.version));
-    return versions.used == candidate ? part.hasFailed() : part.mayTry && versions.refused != candidate;
-}
-
-/// Call it in the order of the queue.
-void ServiceTurns::Change::count(const Member &member, const ReportedVersions &versions, qint64 now)
-{
-    using enum TurnState;
-    const Instance &instance = member.instance;
-    const std::optional<TurnState> turn = versions.turnFor(*application);
-    const bool isAlive = instance.isAlive();
-    const bool refuses = versions.refuses(*application);
-    const bool isTrying = turn == Trying || turn == Retrying;
-    Trials &trials = turn >= Suspected ? second : first;
-
-    doubts[sites.siteOf(member.labels).label].count(instance, versions, member.doubt);
-    serving += isAlive ? 1 : 0;
-    // A service that was stopped before the write must not start with its old version.
-    if ((isAlive || turn || refuses) && versions.used != 0 && versions.used < application->time.toMicroseconds())
-        ++earlier[versions.used];
-    if (isAlive && (turn == Waiting || turn == Held || turn == Suspected))
-        trials.waiters.emplace(instance.path.text(), trials.waiters.size());
-    if (isAlive && (turn == Waiting || turn == Held) && !versions.cannotWrite(*application))
-        hasNextCanary = true;
-    if (turn == Held || (turn == Blamed && isAlive))
-        trials.isHeld = true;
-    if ((turn == Passed || turn == Cleared)
-        && (isAlive || member.isChanging || instance.state == InstanceState::Stopped))
-        first.hasPassed = trials.hasPassed = true;
-    if (isAlive ? isTrying : member.isChanging && (isTrying || refuses || member.seenAt != now))
-        first.isRunning = second.isRunning = true;
-
-    // A refusal counts once the earlier version has worked. A version can also take its instance down with it.
-    const bool isLost = instance.state == InstanceState::Silent
-        || (instance.state < InstanceState::Crashed && instance.state != InstanceState::Unhealthy
-            && member.isDownTooLong(now));
-    const bool blames = versions.blames(*application) && instance.state != InstanceState::Stopped && !member.lacksSecret
-        && member.doubt != DoubtState::Comparing;
-    if (blames || (turn == Trying && isLost) || (turn == Passed && instance.state == InstanceState::Crashed))
-        ++refusals;
-}
-
-void ServiceTurns::Change::conclude()
-{
-    first.hasPassed = first.hasPassed || revertTimeIn(application->fields());
-    first.isHeld = !first.hasPassed && (first.isHeld || refusals >= refusalsForHold);
-    // While a version is with its canaries, a second trial would only repeat theirs, unless a revert depends on it.
-    const bool isWithCanaries = !first.hasPassed && hasNextCanary && 2 * refusals <= serving;
-    second.isHeld = !second.hasPassed && (second.isHeld || isWithCanaries);
-    // The first instance that has recovered may be the only one that serves.
-    second.isDeferred = std::ranges::any_of(doubts, [](const auto &site) { return site.second.isOpen(); });
-}
-
-/// Returns what most instances run while the stored version has not passed a trial or a rollout. Otherwise returns 0.
-qint64 ServiceTurns::Change::startVersion() const
-{
-    if (first.hasPassed || isPromoted || earlier.empty())
-        return 0;
-    return std::ranges::max_element(earlier, {}, [](const auto &entry) { return entry.second; })->first;
-}
-
-// ---- The queue
-
 ServiceTurns::ServiceTurns(const Store &store, IsHostAlive isAlive)
     : m_store(store)
     , m_isAlive([&store, hasNotExpired = std::move(isAlive)](const ResourcePath &host) {
@@ -144,49 +55,54 @@ ServiceTurns::ServiceTurns(const Store &store, IsHostAlive isAlive)
 {
 }
 
+TurnPlace ServiceTurns::Queue::commonPlace() const
+{
+    return {.timeout = std::chrono::seconds(defaultRolloutTimeout),
+            .startTimeout = std::chrono::milliseconds(activity.startTimeout / 1000),
+            .bake = TurnPlace::canaryBake,
+            .advice = DoubtAdvice::Unheard,
+            .scoutAdvice = DoubtAdvice::Unheard};
+}
+
+size_t ServiceTurns::Queue::batchesAheadOf(const QueueMember &member) const
+{
+    return (member.waitersAhead.value_or(0) + turns + activity.absent) / activity.limit;
+}
+
 TurnPlace ServiceTurns::placeOf(const Record &application, const ResourcePath &host, qint64 now)
 {
-    TurnPlace place{.version = application.time.toUpdatedAt().toStdString(),
-                    .timeout = std::chrono::seconds(defaultRolloutTimeout),
-                    .bake = TurnPlace::canaryBake,
-                    .advice = DoubtAdvice::Unheard};
     // A start cannot wait for the next reading. Each instance gets each version anyway, so this adds no higher cost.
     if (Queue &known = m_queues[host.collection()]; known.changes.contains(application.path())
-        && known.changes.at(application.path()).application->version() < application.version())
+        && known.changes.at(application.path()).application().version() < application.version())
         known.readAt = std::min(known.readAt, now - serviceReadingPause);
     const Queue &queue = queueOf(host.collection(), now);
-    place.startTimeout = std::chrono::milliseconds(queue.activity.startTimeout / 1000);
-    const auto found = queue.changes.find(application.path());
-    if (found == queue.changes.end() || found->second.application->version() != application.version())
+    TurnPlace place = queue.commonPlace();
+    place.version = application.time.toUpdatedAt().toStdString();
+    const auto change = queue.changes.find(application.path());
+    if (change == queue.changes.end() || change->second.application().version() != application.version())
         return place;
-    const Change &change = found->second;
-    place.isPaused = bool(change.rollout);
-    place.isHeld = change.first.isHeld;
-    place.isServiceDown = queue.activity.size == 0;
-    if (const qint64 version = change.startVersion(); version != 0)
-        place.startVersion = momentText(version).toStdString();
 
     const auto entry = queue.members.find(host.text());
-    if (entry == queue.members.end() || !entry->second.versions.contains(found->first))
-        return place;
-    const Member &member = entry->second;
-    const ReportedVersions &versions = member.versions.at(found->first);
-    const Trials &trials = change.trialsOf(versions);
-    place.advice
-        = change.doubts.at(change.sites.siteOf(member.labels).label).adviceFor(member.instance, versions, member.doubt);
-    place.isHeld = trials.isHeld;
-    place.isUntried = !trials.hasPassed;
-    if (trials.hasPassed)
-        place.bake = std::chrono::milliseconds(TurnBudget::settleTime / 1000);
-    // Only `nesoi run` is starting, beside a service that keeps running.
-    if (member.instance.isAlive() && versions.used != 0 && versions.used < application.time.toMicroseconds())
-        place.startVersion = momentText(versions.used).toStdString();
-
-    if (const auto waiter = trials.waiters.find(host.text()); waiter != trials.waiters.end() && !place.isPaused) {
-        place.awaitsCanary = !trials.admits(host.text());
-        place.batchesAhead = place.awaitsCanary ? waiter->second + 1
-                                                : (member.waitersAhead.value_or(0) + queue.changing) / queue.limit;
+    const bool isUser = entry != queue.members.end() && entry->second.versions.contains(change->first);
+    place.isServiceDown = queue.isDown;
+    change->second.describe(isUser ? &entry->second : nullptr, place);
+    if (const VersionTurns::Waiter *waiter = isUser ? change->second.waiterOf(entry->second) : nullptr) {
+        place.awaitsCanary = !waiter->isAdmitted;
+        place.batchesAhead = place.awaitsCanary ? waiter->rank + 1 : queue.batchesAheadOf(entry->second);
     }
+    return place;
+}
+
+std::optional<TurnPlace> ServiceTurns::placeForHosts(const ResourcePath &host, qint64 now)
+{
+    if (m_order == TurnOrder::Names || !restartBudgetOf(m_store, host.collection()))
+        return std::nullopt;
+    const Queue &queue = queueOf(host.collection(), now);
+    TurnPlace place = queue.commonPlace();
+    place.version = momentText(now).toStdString();
+    const auto entry = queue.members.find(host.text());
+    if (entry != queue.members.end() && entry->second.awaitsHostsSince && entry->second.waitersAhead)
+        place.batchesAhead = queue.batchesAheadOf(entry->second);
     return place;
 }
 
@@ -207,47 +123,26 @@ ServiceTurns::Queue &ServiceTurns::queueOf(const ResourcePath &service, qint64 n
         return queue;
 
     queue.readAt = now;
-    queue.activity = {};
-    queue.changing = 0;
-    queue.admitted = 0;
     readMembers(queue, service);
     readChanges(queue);
-    for (auto &[host, member] : queue.members) {
-        member.cannotWrite = std::ranges::any_of(member.versions, [&queue](const auto &entry) {
-            return entry.second.cannotWrite(*queue.changes.at(entry.first).application);
-        });
-    }
-    const std::vector<Member *> order = inQueueOrder(queue.members, now);
-    for (Member *member : order)
-        count(queue, *member);
-    for (const auto &[host, member] : queue.members) {
-        for (const auto &[application, versions] : member.versions) {
-            Change &change = queue.changes.at(application);
-            if (member.doubt)
-                change.doubts.at(change.sites.siteOf(member.labels).label).nominate(member.instance, *member.doubt);
-        }
+    countBudget(queue, restartBudgetOf(m_store, service).value_or(shareWithoutBudget));
+    const std::vector<QueueMember *> members = inQueueOrder(queue.members, now);
+    for (const QueueMember *member : members) {
+        for (const auto &[application, versions] : member->versions)
+            queue.changes.at(application).count(*member, versions);
     }
     for (auto &[application, change] : queue.changes)
         change.conclude();
-    queue.limit = restartBudgetOf(m_store, service).value_or(shareWithoutBudget).batchOf(queue.activity.size);
-    for (Member *member : order)
-        enqueue(queue, *member);
+    enqueue(queue, members);
     return queue;
 }
 
 void ServiceTurns::readMembers(Queue &queue, const ResourcePath &service) const
 {
     const qint64 now = queue.readAt;
-    for (const Instance &instance : instancesOf(m_store, m_isAlive, service, {.now = now})) {
-        Member &member = queue.members.try_emplace(instance.path.text(), Member{instance}).first->second;
-        member.instance = instance;
-        member.seenAt = now;
-        member.startTimeout = instance.startTimeout();
-        if (member.changedAt != instance.attributes().changedAt)
-            readAttributes(member);
-        if (hasExited(instance.state) || (!instance.isAlive() && !instance.report))
-            member.doubt.reset();
-    }
+    for (const Instance &instance : instancesOf(m_store, m_isAlive, service, {.now = now}))
+        queue.members.try_emplace(instance.path.text(), QueueMember{instance})
+            .first->second.read(m_store, instance, now);
     // The deletion of a host can arrive before the report of its restart.
     std::erase_if(queue.members,
                   [now](const auto &entry) { return entry.second.seenAt != now && !entry.second.mayHaveTurn; });
@@ -259,114 +154,108 @@ void ServiceTurns::readMembers(Queue &queue, const ResourcePath &service) const
     }
 }
 
-void ServiceTurns::readAttributes(Member &member) const
-{
-    const Record &record = member.instance.attributes();
-    member.changedAt = record.changedAt;
-    member.versions = ReportedVersions::parse(record);
-    std::erase_if(member.versions, [&](const auto &entry) { return !member.instance.mayRead(m_store, entry.first); });
-    member.labels.clear();
-    for (const ConfigValue &label : entriesOf(record, "labels"))
-        member.labels.push_back(label.text);
-    member.doubt
-        = parseEnumName<DoubtState>(doubtStateNames, asStd(plainStringIn(record.body(), host_attribute::doubt)));
-    member.lacksSecret
-        = std::ranges::any_of(entriesOf(record, host_attribute::refused), [](const ConfigValue &refusal) {
-              return RefusedVersion::parse(refusal).cause == HostCause::Secret;
-          });
-    member.isInterrupted = isInterruptedInstance(record.body());
-}
-
-/// Afterwards the members name only applications that have a Change.
+/// Afterwards the members name only applications that exist.
 void ServiceTurns::readChanges(Queue &queue) const
 {
-    std::map<ResourcePath, Change> last = std::exchange(queue.changes, {});
+    const std::map<ResourcePath, VersionTurns> last = std::exchange(queue.changes, {});
     for (auto &[host, member] : queue.members) {
-        for (const auto &[application, versions] : member.versions) {
-            if (!queue.changes.contains(application))
-                queue.changes.emplace(application, readChange(application, last[application]));
+        for (const auto &[path, versions] : member.versions) {
+            const auto known = last.find(path);
+            if (RecordPointer application = queue.changes.contains(path) ? RecordPointer() : m_store.find(path))
+                queue.changes.try_emplace(path, m_store, std::move(application),
+                                          known == last.end() ? nullptr : &known->second, m_order, queue.readAt);
         }
-        if (std::erase_if(member.versions,
-                          [&](const auto &entry) { return !queue.changes.at(entry.first).application; })
-            > 0)
+        if (std::erase_if(member.versions, [&](const auto &entry) { return !queue.changes.contains(entry.first); }) > 0)
             member.changedAt = {}; // The application may yet arrive.
+        member.cannotWrite = std::ranges::any_of(member.versions, [&queue](const auto &entry) {
+            return entry.second.cannotWrite(queue.changes.at(entry.first).application());
+        });
     }
-    std::erase_if(queue.changes, [](const auto &entry) { return !entry.second.application; });
 }
 
-ServiceTurns::Change ServiceTurns::readChange(const ResourcePath &application, const Change &last) const
+void ServiceTurns::countBudget(Queue &queue, InstanceShare budget)
 {
-    Change change{m_store.find(application)};
-    if (!change.application)
-        return change;
-    const PolicyPointer policy = m_store.policyOf(application);
-    const QByteArray waves
-        = recordFieldIn(change.application->fields(), RecordTag::Waves).toByteArray().split(' ').first();
-    change.sites = WaveLabels::parse(asStd(waves.isEmpty() && policy ? policy->waves : waves));
-
-    const RecordPointer rollout = m_store.find(application.part(ResourceKind::Rollout));
-    if (!rollout)
-        return change;
-    change.isPromoted = rolloutStateOf(rollout->body()) == RolloutState::Promoted
-        && parseMoment(plainStringIn(rollout->body(), "ended_at").toByteArray())
-            >= change.application->time.toMicroseconds();
-    const RolloutTurns turns = turnsIn(m_store.find(application.part(ResourceKind::Turns)));
-    if (rolloutBaseOf(rollout->body()) != change.application->version()
-        || isRolloutSettled(*rollout, change.application, turns))
-        return change;
-    change.rollout = rollout;
-    change.seats = rollout == last.rollout
-        ? last.seats
-        : std::make_shared<RolloutSeats>(parseJsonOrNull(asStd(rollout->body()), {.maxDepth = maxStoredDepth + 1}));
-    change.seats->setTurns(turns);
-    return change;
+    qint64 longestStart = Rollout::defaultTimeout;
+    for (const auto &[host, member] : queue.members) {
+        if (member.instance.isAlive() || queue.readAt < member.servedAt + maxInterruptionOf(member.startTimeout))
+            longestStart = std::max(longestStart, member.startTimeout);
+    }
+    Activity &activity = queue.activity = {.startTimeout = longestStart};
+    queue.turns = 0;
+    queue.isDown = true;
+    size_t spare = 0; // They serve, and use no budget.
+    bool awaitsStart = false;
+    for (auto &[host, member] : queue.members) {
+        decideUse(queue, member, longestStart);
+        const bool isInService = !member.instance.isOutOfService;
+        const bool isSpare = member.instance.isAlive() && member.use == BudgetUse::None;
+        queue.turns += member.hasTurn() ? 1U : 0U;
+        activity.absent += member.use == BudgetUse::Absence ? 1 : 0;
+        activity.size += isInService && (isSpare || member.use != BudgetUse::None) ? 1 : 0;
+        spare += isInService && isSpare ? 1 : 0;
+        queue.isDown &= !isInService || (!member.instance.isAlive() && !member.hasTurn());
+        awaitsStart |= member.isComing(longestStart, queue.readAt);
+    }
+    activity.limit = budget.batchOf(activity.size);
+    if (activity.absent > 0) // A deploy may restart one instance after the other.
+        activity.startTimeout *= std::max<qint64>(1, qint64(activity.size / activity.limit));
+    // The last instance that serves waits for one that is starting.
+    if (awaitsStart && spare > 0 && spare + queue.turns <= activity.limit)
+        activity.absent = std::max(activity.absent, activity.limit + 1 - spare - queue.turns);
 }
 
-/// Decides whether an instance uses the budget, and counts it for its versions.
-void ServiceTurns::count(Queue &queue, Member &member)
+void ServiceTurns::decideUse(Queue &queue, QueueMember &member, qint64 longestStart)
 {
     const Instance &instance = member.instance;
-    const qint64 now = queue.readAt;
     bool isTrying = false;
     bool refuses = false;
     bool isInRollout = false;
     for (const auto &[application, versions] : member.versions) {
-        const Change &change = queue.changes.at(application);
+        const VersionTurns &change = queue.changes.at(application);
         // A second trial can last for minutes, in which the instance serves.
         const bool isSettled = instance.isAlive() && versions.turnState == TurnState::Retrying
-            && versions.used == versions.turnVersion && now > instance.since + TurnBudget::settleTime;
+            && versions.used == versions.turnVersion && queue.readAt > instance.since + TurnBudget::settleTime;
         isTrying = isTrying || (versions.lateState == LateState::Trying && !isSettled);
-        refuses = refuses || versions.refuses(*change.application);
+        refuses = refuses || versions.refuses(change.application());
         isInRollout = isInRollout || (instance.isAlive() && change.isInRollout(member, versions));
     }
-
-    if (instance.isAlive()) {
-        member.isChanging = isTrying || isInRollout || now < member.downAt + TurnBudget::settleTime;
-    } else {
-        member.isChanging = (member.isInterrupted || (member.mayHaveTurn && (isTrying || refuses)))
-            && !hasExited(instance.state) && !member.isDownTooLong(now);
-        member.downAt = member.isChanging ? now : 0;
-    }
-    queue.changing += member.isChanging ? 1 : 0;
-    queue.activity.trying += member.isChanging && (isTrying || !isInRollout) ? 1 : 0;
-    queue.activity.size += (member.isChanging || instance.isAlive()) && !instance.isOutOfService ? 1 : 0;
-    if (member.isChanging || (instance.isAlive() && !member.versions.empty()))
-        queue.activity.startTimeout = std::max(queue.activity.startTimeout, member.startTimeout);
-    for (const auto &[application, versions] : member.versions)
-        queue.changes.at(application).count(member, versions, now);
+    member.decideUse(isTrying || isInRollout, refuses, longestStart, queue.readAt);
+    queue.activity.trying += member.hasTurn() && (isTrying || !isInRollout) ? 1 : 0;
 }
 
-/// Gives an instance its place if any of its versions waits only for the budget. Call it in the order of the queue.
-void ServiceTurns::enqueue(Queue &queue, Member &member)
+/// Gives their places to the instances that wait only for the budget.
+void ServiceTurns::enqueue(Queue &queue, const std::vector<QueueMember *> &members) const
 {
-    const bool isAdmitted = std::ranges::any_of(member.versions, [&](const auto &entry) {
-        const Change &change = queue.changes.at(entry.first);
-        return !change.rollout && change.trialsOf(entry.second).admits(member.instance.path.text());
+    struct Admitted {
+        QueueMember *member;
+        bool isMaster;
+        qint64 since;
+    };
+    std::vector<Admitted> admitted;
+    for (QueueMember *member : members) {
+        std::optional<Admitted> entry;
+        if (member->awaitsHostsSince && member->instance.isAlive() && m_order == TurnOrder::LongestWait)
+            entry = {member, member->isMaster, *member->awaitsHostsSince};
+        for (const auto &[application, versions] : member->versions) {
+            const VersionTurns::Waiter *waiter = queue.changes.at(application).waiterOf(*member);
+            if (waiter && waiter->isAdmitted && (!entry || waiter->since < entry->since))
+                entry = {member, waiter->isMaster, waiter->since};
+        }
+        if (entry)
+            admitted.push_back(*entry);
+        member->waitersAhead.reset();
+        member->mayHaveTurn = member->hasTurn();
+    }
+    std::ranges::stable_sort(admitted, {}, [](const Admitted &one) {
+        const bool cannotWrite = one.member->cannotWrite;
+        return std::tuple(cannotWrite, one.isMaster, cannotWrite ? 0 : one.since);
     });
-    member.waitersAhead = isAdmitted ? std::optional(queue.admitted++) : std::nullopt;
-    queue.activity.waiting += isAdmitted && !member.cannotWrite ? 1 : 0;
-    // Another node may already have seen the end of the batch before.
-    member.mayHaveTurn = member.isChanging || (isAdmitted && member.waitersAhead < queue.limit);
+    for (size_t place = 0; const Admitted &one : admitted) {
+        one.member->waitersAhead = place;
+        // Another node may already have seen the end of the batch before.
+        one.member->mayHaveTurn |= place++ < queue.activity.limit;
+        queue.activity.waiting += one.member->cannotWrite ? 0 : 1;
+    }
 }
 
 } // namespace nesoi

@@ -5,6 +5,7 @@
 
 #include "clocks.h"
 #include "gossip/gossipservice.h"
+#include "gossip/level.h"
 #include "history/historyservice.h"
 #include "rollout/prometheusclient.h"
 #include "rollout/records/proposal.h"
@@ -154,12 +155,27 @@ void RolloutService::committed(const Commit &commit)
     }
 }
 
+/// Also gives them the order that all members know.
+std::unique_lock<std::mutex> RolloutService::lockQueues() const
+{
+    const bool hasOldMember = checkLevel(m_gossip.view()->members, turnOrderLevel, {}).has_value();
+    std::unique_lock lock(m_latecomersMutex);
+    m_latecomers.services().setOrder(hasOldMember ? TurnOrder::Names : TurnOrder::LongestWait);
+    return lock;
+}
+
 std::optional<TurnPlace> RolloutService::latePlaceOf(const ResourcePath &application, const ResourcePath &host,
                                                      bool isInService) const
 {
-    const std::lock_guard lock(m_latecomersMutex);
+    const std::unique_lock lock = lockQueues();
     return isInService ? m_latecomers.placeInService(application, host, m_liveness.now())
                        : m_latecomers.placeOf(application, host, m_liveness.now());
+}
+
+std::optional<TurnPlace> RolloutService::placeForHosts(const ResourcePath &host) const
+{
+    const std::unique_lock lock = lockQueues();
+    return m_latecomers.services().placeForHosts(host, m_liveness.now());
 }
 
 RolloutService::Statistics RolloutService::statistics() const

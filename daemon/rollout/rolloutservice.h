@@ -55,9 +55,12 @@ public:
     /// See Latecomers::placeOf() and placeInService().
     [[nodiscard]] std::optional<TurnPlace> latePlaceOf(const ResourcePath &application, const ResourcePath &host,
                                                        bool isInService) const;
+    /// See ServiceTurns::placeForHosts().
+    [[nodiscard]] std::optional<TurnPlace> placeForHosts(const ResourcePath &host) const;
     [[nodiscard]] std::vector<BlockedRevert> blockedReverts() const; ///< Only the leader knows them.
 
 private:
+    [[nodiscard]] std::unique_lock<std::mutex> lockQueues() const;
     void count(const Change &rollout);
     void post(std::function<void()> task); ///< Runs it on the thread, before the next advance().
     void askMetric(const QByteArray &query, const std::function<void(MetricReading)> &done);

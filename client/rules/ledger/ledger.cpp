@@ -85,10 +85,29 @@ void Ledger::recall()
 
 void Ledger::store(const SharedOffer &offer, TurnReason reason, bool hasOtherPatches)
 {
+    const bool waits = reason == TurnReason::Budget && isInFirstTrial() && offer->version() > m_stored->version()
+        && differ(*offer, *good()) && !hasServedWith(*offer);
+    const Arrival arrival{offer, reason, m_next ? m_next->hasOtherPatches && hasOtherPatches : hasOtherPatches};
+    m_next = waits ? std::optional(arrival) : std::nullopt;
+    if (!waits)
+        take(arrival);
+}
+
+void Ledger::takeNext(bool isFailing)
+{
+    if (m_next && (isFailing || !isInFirstTrial()))
+        take(*std::exchange(m_next, std::nullopt));
+}
+
+void Ledger::take(const Arrival &arrival)
+{
+    const SharedOffer &offer = arrival.offer;
+    TurnReason reason = arrival.reason;
     if (m_memory && m_memory->refusal && m_memory->refusal->version >= offer->version())
         recall();
     const SharedOffer wantedBefore = wanted();
     const bool wasInTurn = wantedBefore && wantedEntry()->isLate();
+    const bool wasWaiting = isWaiting() && m_turn.reason() == TurnReason::Budget;
     const Entry *own = entryNamed(offer->version());
     if (own && own->isLate())
         return;
@@ -97,7 +116,8 @@ void Ledger::store(const SharedOffer &offer, TurnReason reason, bool hasOtherPat
         own = entryNamed(offer->version());
     }
     // A version that changes only the patches of other instances ends neither a refusal nor the wait for a turn.
-    const Entry *known = !own && hasOtherPatches && m_stored && !differ(*m_stored, *offer) ? storedEntry() : own;
+    const bool isForOthers = !own && arrival.hasOtherPatches && m_stored && !differ(*m_stored, *offer);
+    const Entry *known = isForOthers ? storedEntry() : own;
     m_stored = offer;
     m_restoredVersion.reset();
     const bool wasLate = known && known->isLate();
@@ -112,8 +132,12 @@ void Ledger::store(const SharedOffer &offer, TurnReason reason, bool hasOtherPat
     }
     if (reason == TurnReason::Budget && m_isDisplaced) // It has no clients, and would never get a turn.
         reason = TurnReason::None;
-    if (!own && !hasResult)
+    if (!own && !hasResult && wasWaiting && reason == TurnReason::Budget) {
+        m_turn.continueWithNext();
+    } else if (!own && !hasResult) {
         m_turn = TurnRule(wasLate && reason == TurnReason::None ? m_turn.reason() : reason);
+        m_waitsSince = offer->version();
+    }
     // A write that is only repeated must not end the trial of its content.
     const bool isUntried = m_written && (differ(*offer, *wantedBefore) || (wasInTurn && reason == TurnReason::Budget));
 

@@ -80,12 +80,12 @@ public:
     // Where versions come from
 
     /// A node has sent this version. reason: why a running program has to wait for it. hasOtherPatches: it has changed
-    /// `for`.
+    /// `for`. Under a budget, the ledger takes it only after the present trial, unless it is an undo.
     void store(const SharedOffer &offer, TurnReason reason = TurnReason::None, bool hasOtherPatches = false);
     /// base: the version of the application that the rollout changes. candidate: null unless this host is to try it.
     void setRollout(std::string base, SharedOffer candidate);
     /// A node has sent the host's place. Controller::observePlace() calls this.
-    void observePlace(const TurnPlace &place, bool isHealthy, Time now);
+    void observePlace(const TurnPlace &place, bool isFree, Time now);
     /// No stored version is available, so the program needs what the last run has left. copy: may be null.
     void useLocalCopy(const SharedOffer &copy);
     /// The nodes were restored to an older version, on which their rollouts build. kept: good() or the local copy,
@@ -110,7 +110,13 @@ public:
     /// The instance has its turn for another application.
     void shareTurn(bool hasJustBegun);
     /// The program fails. Returns true if that gives a version its turn.
-    bool skipQueue(bool cannotStart);
+    bool skipQueue(bool evenIfHeld);
+    /// Takes the version that was stored during a trial, once that is over. isFailing: then it need not be.
+    void takeNext(bool isFailing);
+    /// The chance for tryTogether() after a failure has passed.
+    void acceptFailure() { m_mayTryTogether = false; }
+    /// Gives the stored version a turn at once. Call it only if hasFailedAlone() or mayJoinTrial().
+    void tryTogether();
     void losePatience(Time now);
     void setDisplaced(bool isDisplaced);
     void write(const SharedOffer &offer, Time now);
@@ -131,6 +137,11 @@ public:
     /// Something else stops the failing program. Returns true if another version is worth a trial, because
     /// this one was stopped before, without any health in between.
     [[nodiscard]] bool noteStop();
+    /// Returns whether noteStop() has noted the version that the program has.
+    [[nodiscard]] bool wasStoppedFailing() const
+    {
+        return !m_stoppedVersion.empty() && m_stoppedVersion == usedVersion();
+    }
     void stop() { m_loadedAt.reset(); }
     void remember(Habits habits) { m_habits = habits; }
     /// Call it at each failure, before likelyCause().
@@ -166,6 +177,7 @@ public:
     [[nodiscard]] std::string usedVersion() const { return m_loadedOffer ? m_loadedOffer->version() : ""; }
     [[nodiscard]] std::optional<RefusedVersion> refusal() const;
     [[nodiscard]] std::optional<LateState> lateState() const;
+    [[nodiscard]] std::optional<TurnReport> turnReport() const;
     [[nodiscard]] std::optional<TurnState> turnState() const; ///< Of storedVersion()
     [[nodiscard]] std::string storedVersion() const { return m_stored ? m_stored->version() : ""; }
     [[nodiscard]] std::vector<SharedOffer> fallbacks() const;
@@ -205,6 +217,12 @@ public:
     /// surroundings, such as a database that moves, can reverse that.
     [[nodiscard]] bool withholdsStored() const;
     [[nodiscard]] bool hasEarlierVersion() const { return isReturning() || withholdsStored(); }
+    /// Returns whether the stored version waits for a turn that could begin now.
+    [[nodiscard]] bool mayBeginTurn() const;
+    /// Returns whether the stored version has just failed its first trial, and no other application was part of that.
+    [[nodiscard]] bool hasFailedAlone() const;
+    /// Returns whether the stored version is refused or held back, although it may work with another application's.
+    [[nodiscard]] bool mayJoinTrial() const;
     /// Leaves out the wait for advice, which concerns all applications.
     [[nodiscard]] std::optional<DoubtState> doubtState() const;
 
@@ -212,17 +230,25 @@ private:
     using enum VersionState;
     using enum VersionEvent;
 
+    struct Arrival {
+        SharedOffer offer;
+        TurnReason reason;
+        bool hasOtherPatches;
+    };
+
     void apply(const Entry &entry, VersionEvent event);
     void apply(const Entry &entry, TurnEvent event);
     void fail(const Entry &entry, VersionEvent event, RefusedVersion failure);
     void recall();
     const Entry *addCopy(const SharedOffer &copy);
+    void take(const Arrival &arrival);
     void keepResult(const Entry &entry);
     void enqueue(const Entry &entry);
     void beginTurn();
     void loseTurn();
     void loseTurnUnwritten();
     void passTurn();
+    void noteServing();
     void settleTurn();
     void concludeComparison(const Entry &entry, Time now);
     void prove();
@@ -245,7 +271,8 @@ private:
     [[nodiscard]] bool dependsOnEarlier(const Entry &entry) const;
     [[nodiscard]] bool needsSecondFailure(const Entry &entry) const;
     [[nodiscard]] bool needsSecondTrial(const Entry &entry) const;
-    [[nodiscard]] bool mayBeginTurn() const;
+    [[nodiscard]] bool isInFirstTrial() const;
+    [[nodiscard]] bool hasServedWith(const Offer &offer) const;
     [[nodiscard]] bool isUnwritable() const;
     [[nodiscard]] Duration secondTrialTime() const;
     [[nodiscard]] bool isReported(const Entry &entry) const;
@@ -270,10 +297,13 @@ private:
 
     // What the nodes have said
     SharedOffer m_stored;
+    std::optional<Arrival> m_next; ///< It replaces m_stored after the trial of that.
     std::optional<std::string> m_restoredVersion; ///< See keepAfterRecovery(); until a node sends another version
     std::string m_base;
     const Entry *m_offered = nullptr;
     TurnRule m_turn;
+    std::string m_waitsSince; ///< See TurnReport.
+    bool m_mayTryTogether = false; ///< The present turn has come from the queue, and has not been repeated.
     bool m_isDisplaced = false;
     std::string m_foreignCandidate; ///< The last version that a rollout has offered while another instance had the host
 
@@ -285,6 +315,7 @@ private:
     const Entry *m_loaded = nullptr;
     SharedOffer m_loadedOffer; ///< With its name at that time
     SharedOffer m_lastConfirmed;
+    std::vector<SharedOffer> m_served; ///< The last few contents with which the program has been healthy
     std::optional<Time> m_loadedAt; ///< The start of the trial of m_loaded; nothing while the program is stopped
     Time m_contentSince; ///< When the running program has got the content of m_loaded
     bool m_hasStartedWithIt = false;

@@ -33,12 +33,9 @@ bool Ledger::isReturning() const
 bool Ledger::withholdsStored() const
 {
     const Entry *stored = storedEntry();
-    if (!stored || stored->state() != Refused || m_options.probation == Duration() || !m_stored->failure.empty())
+    if (!stored || stored->state() != Refused || !m_stored->failure.empty())
         return false;
-    // The refusal of a canary may hold a write back.
-    const bool isCanary = stored->isLate() && stored->evidence.secondTrials() == 0;
-    return stored->hasFailedInUse() && !isCanary && !needsSecondTrial(*stored) && m_loaded
-        && isUsable(m_loaded->state());
+    return stored->hasFailedInUse() && !needsSecondTrial(*stored) && m_loaded && isUsable(m_loaded->state());
 }
 
 /// A version that waits for its second trial comes back at once if the earlier one fails, as with a removed password.
@@ -75,9 +72,9 @@ const Ledger::Entry *Ledger::likelyCause(const HostCause &cause) const
 bool Ledger::noteStop()
 {
     const Entry *entry = likelyCause(HostCause::Check);
-    if (entry ? entry->evidence.mayBeGood() : !hasEarlierVersion())
+    if ((entry ? entry->evidence.mayBeGood() : !hasEarlierVersion()) && !isWaiting())
         return false;
-    const bool isSecond = !m_stoppedVersion.empty() && m_stoppedVersion == usedVersion();
+    const bool isSecond = wasStoppedFailing();
     m_stoppedVersion = isSecond ? std::string() : usedVersion();
     return isSecond;
 }
@@ -99,6 +96,7 @@ bool Ledger::fallBack(const RefusedVersion &failure, Time now)
         proveOriginal();
     if (entry->isRegular() && !has(Proven))
         return false;
+    std::erase_if(m_served, [&](const SharedOffer &served) { return !differ(*served, *entry->offer); });
     if (failure.cause == HostCause::Exit)
         evidenceOf(*entry).exited(now);
     else if (failure.cause == HostCause::Check && m_startingSince)

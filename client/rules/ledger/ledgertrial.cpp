@@ -124,6 +124,8 @@ void Ledger::check(bool isHealthy, Time now)
     }
     if (isHealthy)
         m_startingSince.reset();
+    if (isHealthy && m_loaded->isRegular() && isEstablished(m_loaded->state()))
+        noteServing();
     if (m_turn.processCheck(m_loaded->isLate() && m_loaded->state() == Healthy, now))
         passTurn();
     advanceTo(now);

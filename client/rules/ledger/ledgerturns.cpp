@@ -7,15 +7,16 @@
 #include "rules/ledger/ledger.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace nesoi::client
 {
 
-void Ledger::observePlace(const TurnPlace &place, bool isHealthy, Time now)
+void Ledger::observePlace(const TurnPlace &place, bool isFree, Time now)
 {
     if (m_isDisplaced || place.version.empty() || place.version != awaitedVersion())
         return;
-    m_turn.observe(place, isHealthy, now);
+    m_turn.observe(place, isFree, now);
     if (m_turn.state() == LateState::Trying)
         beginTurn();
 }
@@ -26,9 +27,9 @@ void Ledger::shareTurn(bool hasJustBegun)
         beginTurn();
 }
 
-bool Ledger::skipQueue(bool cannotStart)
+bool Ledger::skipQueue(bool evenIfHeld)
 {
-    if (!mayBeginTurn() || isUnwritable() || !m_turn.skipQueue(cannotStart))
+    if (!mayBeginTurn() || isUnwritable() || !m_turn.skipQueue(evenIfHeld))
         return false;
     beginTurn();
     return true;
@@ -43,6 +44,37 @@ void Ledger::losePatience(Time now)
 bool Ledger::mayBeginTurn() const
 {
     return isWaiting() && !m_isDisplaced && !candidateEntry();
+}
+
+bool Ledger::isInFirstTrial() const
+{
+    const Entry *stored = storedEntry();
+    return stored && candidateEntry() == stored && m_turn.reason() == TurnReason::Budget && stored->state() != Restored;
+}
+
+bool Ledger::hasFailedAlone() const
+{
+    const Entry *stored = storedEntry();
+    return m_mayTryTogether && stored && stored->isLate()
+        && (stored->state() == Comparing || stored->state() == Refused);
+}
+
+bool Ledger::mayJoinTrial() const
+{
+    const Entry *stored = storedEntry();
+    if (!stored || !good() || !canAskPeers() || candidateEntry() || !m_stored->failure.empty())
+        return false;
+    return stored->state() == Refused || (isWaiting() && m_turn.state() == LateState::HeldBack);
+}
+
+void Ledger::tryTogether()
+{
+    if (!isWaiting())
+        enqueue(*storedEntry());
+    m_turn = TurnRule(TurnReason::Budget);
+    std::ignore = m_turn.skipQueue();
+    beginTurn();
+    m_mayTryTogether = false;
 }
 
 void Ledger::enqueue(const Entry &entry)
@@ -62,6 +94,7 @@ void Ledger::beginTurn()
         if (entry.isCandidate() && (entry.state() == Comparing || entry.state() == Refused))
             apply(entry, IsSetAside); // Its refusal would hide the result.
     }
+    m_mayTryTogether = m_turn.reason() == TurnReason::Budget && !m_turn.place().isSecondCanary;
     positionOf(stored)->offer = storedAsCandidate();
     apply(stored, TurnEvent::Begins);
     settle();
@@ -87,6 +120,23 @@ void Ledger::passTurn()
     positionOf(*m_loaded)->offer = m_stored;
     apply(*m_loaded, TurnEvent::Passes);
     accept(*m_loaded, PassesTurn);
+}
+
+/// An undo to such a content needs no canary.
+void Ledger::noteServing()
+{
+    constexpr std::size_t maxContents = 3;
+    if (!m_served.empty() && m_served.back() == m_loadedOffer)
+        return;
+    std::erase_if(m_served, [this](const SharedOffer &offer) { return !differ(*offer, *m_loadedOffer); });
+    if (m_served.size() == maxContents)
+        m_served.erase(m_served.begin());
+    m_served.push_back(m_loadedOffer);
+}
+
+bool Ledger::hasServedWith(const Offer &offer) const
+{
+    return std::ranges::any_of(m_served, [&](const SharedOffer &served) { return !differ(*served, offer); });
 }
 
 /// Puts the stored version back into the queue if a rollout has taken its turn, or if it needs a second trial.
@@ -150,6 +200,14 @@ std::optional<LateState> Ledger::lateState() const
     if (!stored || !stored->isLate() || isReported(*stored))
         return std::nullopt;
     return stored->turn() == Turn::Waiting ? m_turn.state() : LateState::Trying;
+}
+
+std::optional<TurnReport> Ledger::turnReport() const
+{
+    const std::optional<TurnState> state = turnState();
+    if (state != TurnState::Waiting && state != TurnState::Held)
+        return state ? std::optional(TurnReport{*state, storedVersion()}) : std::nullopt;
+    return TurnReport{*state, storedVersion(), m_waitsSince, hasServedWith(*m_stored)};
 }
 
 std::optional<TurnState> Ledger::turnState() const

@@ -11,6 +11,14 @@
 namespace nesoi::client
 {
 
+namespace
+{
+
+/// All nodes know of the instances that have waited for a canary, so they need to learn only of its success.
+constexpr std::chrono::seconds gatheringAfterCanary{2};
+
+} // namespace
+
 TurnRule::TurnRule(TurnReason reason, Time::duration ownBake)
     : m_reason(reason)
     , m_ownBake(ownBake)
@@ -18,7 +26,7 @@ TurnRule::TurnRule(TurnReason reason, Time::duration ownBake)
 {
 }
 
-void TurnRule::observe(const TurnPlace &place, bool isHealthy, Time now)
+void TurnRule::observe(const TurnPlace &place, bool isFree, Time now)
 {
     if (m_state == LateState::Trying || (m_reason != TurnReason::Waves && !place.advice))
         return;
@@ -29,23 +37,31 @@ void TurnRule::observe(const TurnPlace &place, bool isHealthy, Time now)
         m_placedAt = now;
         return;
     }
-    // It has left discovery, so a restart costs nothing. But under a budget, it may only be starting.
-    const bool isFree = m_reason == TurnReason::Waves || (m_reason == TurnReason::Budget && place.isServiceDown);
-    if (!isHealthy && !place.batchesAhead && isFree)
+    if (isFree && !place.batchesAhead)
         m_state = LateState::Trying;
     if (!place.batchesAhead)
         return;
 
     m_placedAt = m_queuedAt = now;
     // The time without a link does not count. Nor does that behind a canary, because no other host has left it a place.
-    if (!queuedAt || now > *queuedAt + maxPause + TurnPlace::gatheringTime || last.awaitsCanary != place.awaitsCanary)
-        m_queuedSince = m_placeSince = now;
+    const bool isKnown = queuedAt && now <= *queuedAt + maxPause + TurnPlace::gatheringTime;
+    if (!isKnown || last.awaitsCanary != place.awaitsCanary || last.isUntried != place.isUntried) {
+        m_placeSince = now;
+        const bool followsCanary = isKnown && !place.isUntried;
+        m_gatheredAt = std::max(m_gatheredAt, now + (followsCanary ? gatheringAfterCanary : TurnPlace::gatheringTime));
+    }
     if (last.batchesAhead != place.batchesAhead)
         m_placeSince = now;
     // As in a rollback, a timer gets past the batches that never end.
-    if (now >= m_queuedSince + TurnPlace::gatheringTime
+    if (now >= m_gatheredAt
         && std::size_t((now - m_placeSince) / (place.patience() + m_ownBake)) >= *place.batchesAhead)
         m_state = LateState::Trying;
+}
+
+void TurnRule::continueWithNext()
+{
+    m_state = LateState::Waiting;
+    m_place.isHeld = false;
 }
 
 bool TurnRule::shareTurn(bool hasJustBegun)
@@ -57,9 +73,11 @@ bool TurnRule::shareTurn(bool hasJustBegun)
     return shares;
 }
 
-bool TurnRule::skipQueue(bool cannotStart)
+bool TurnRule::skipQueue(bool evenIfHeld)
 {
-    const bool skips = (m_state == LateState::Waiting || cannotStart) && m_reason == TurnReason::Budget;
+    const bool skips = m_reason == TurnReason::Budget
+        ? m_state == LateState::Waiting || evenIfHeld
+        : m_reason == TurnReason::Waves && m_state == LateState::HeldBack && evenIfHeld;
     if (skips)
         m_state = LateState::Trying;
     return skips;
@@ -80,7 +98,7 @@ bool TurnRule::processCheck(bool isHealthyWithVersion, Time now)
 
 std::chrono::seconds TurnRule::pause() const
 {
-    return m_queuedAt && m_place.batchesAhead <= 1U ? std::chrono::seconds(1) : maxPause;
+    return m_queuedAt && m_place.batchesAhead <= (m_place.awaitsCanary ? 4U : 1U) ? std::chrono::seconds(1) : maxPause;
 }
 
 } // namespace nesoi::client

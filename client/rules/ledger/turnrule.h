@@ -31,14 +31,15 @@ public:
     /// ownBake: how long the instance must be healthy as a canary, if the node asks for less.
     explicit TurnRule(TurnReason reason = TurnReason::Waves, Time::duration ownBake = {});
 
-    /// A node has sent the place for the version.
-    void observe(const TurnPlace &place, bool isHealthy, Time now);
+    /// A node has sent the place for the version. isFree: a restart would cost nothing, so it needs no place.
+    void observe(const TurnPlace &place, bool isFree, Time now);
+    /// A newer version replaces the one that waits. The instance keeps its place in the queue.
+    void continueWithNext();
     /// The instance has its turn for another application. Returns true if this trial begins, too.
     /// hasJustBegun: that turn has.
     [[nodiscard]] bool shareTurn(bool hasJustBegun);
     /// The program fails, so a restart takes nothing from the budget. Returns true if the trial begins.
-    /// cannotStart: then even a version that is held back is worth a trial.
-    [[nodiscard]] bool skipQueue(bool cannotStart = false);
+    [[nodiscard]] bool skipQueue(bool evenIfHeld = false);
     /// Returns true if the trial begins because no node has given a place for too long. lot: stands in for
     /// TurnPlace::batchesAhead if that is unknown.
     [[nodiscard]] bool losePatience(std::size_t lot, Time now);
@@ -59,7 +60,7 @@ private:
     LateState m_state = LateState::Waiting;
     TurnPlace m_place;
     std::optional<Time> m_queuedAt; ///< The last observe(), if the host was in the queue then
-    Time m_queuedSince;
+    Time m_gatheredAt; ///< From then on, all nodes know that it is admitted.
     Time m_placeSince;
     std::optional<Time> m_placedAt; ///< When a node has last given it a reason to wait
     std::optional<Time> m_healthySince;

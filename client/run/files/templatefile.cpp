@@ -3,6 +3,7 @@
 
 #include "run/files/templatefile.h"
 #include "base/output.h"
+#include "template/templatehosts.h"
 
 #include <algorithm>
 #include <tuple>
@@ -10,6 +11,19 @@
 
 namespace nesoi::client
 {
+
+namespace
+{
+
+bool areMostHostsGone(const TemplateValues &before, const TemplateValues &after)
+{
+    return std::ranges::any_of(before, [&after](const auto &list) {
+        const auto found = after.find(list.first);
+        return found == after.end() || areMostGone(list.second, found->second);
+    });
+}
+
+} // namespace
 
 TemplateFile::TemplateFile(EventLoop &loop, TemplateSources &sources, const RunOptions::Rendering &rendering,
                            const RunOptions &options)
@@ -114,9 +128,21 @@ void TemplateFile::choose(const Offers &chosen, const Offers &good)
         const Result<std::string, Error> goodBytes = render(good, *m_hosts);
         content.goodBytes = goodBytes ? *goodBytes : m_chosen ? m_chosen->goodBytes.value_or(m_chosen->bytes) : *bytes;
     }
+    content.canWait = hasOnlyNewHosts(chosen);
     if (!m_chosen || m_chosen->offers != content.offers)
         m_message.clear();
     m_chosen = std::move(content);
+}
+
+/// Returns whether the file would stay as it is without the new hosts, and can do with the old ones for a while.
+bool TemplateFile::hasOnlyNewHosts(const Offers &chosen) const
+{
+    if (!m_current || !m_current->hosts || m_current->hosts == m_hosts || areMostHostsGone(*m_current->hosts, *m_hosts))
+        return false;
+    if (m_current->offers == ownOf(chosen))
+        return true;
+    const Result<std::string, Error> bytes = render(chosen, *m_current->hosts);
+    return bytes && *bytes == m_current->bytes;
 }
 
 void TemplateFile::useLastFile(const Offers &chosen)
@@ -226,8 +252,10 @@ Controller::Files TemplateFile::state() const
     using enum Controller::Files;
     if (!m_current)
         return m_chosen ? Unwritten : Unavailable;
-    if (hasChanged() || m_current->offers != m_chosen->offers)
-        return hasChanged() ? Changed : Renamed;
+    if (hasChanged())
+        return m_chosen->canWait ? NewHosts : Changed;
+    if (m_current->offers != m_chosen->offers)
+        return Renamed;
     return m_heldBytes ? HeldBack : Current;
 }
 

@@ -76,9 +76,11 @@ private:
         Offers offers{};
         SharedHosts hosts{}; ///< Null if the bytes are from the last run
         std::optional<std::string> goodBytes{}; ///< Set if one of the offers is a candidate
+        bool canWait = false; ///< See hasOnlyNewHosts().
     };
 
     [[nodiscard]] static bool contains(const std::optional<Content> &content, const SharedOffer &offer);
+    [[nodiscard]] bool hasOnlyNewHosts(const Offers &chosen) const;
     void recallHosts(const Offers &chosen);
     void keepHosts() const;
     [[nodiscard]] SideFile hostsFile() const { return {m_file.path(), "hosts"}; }

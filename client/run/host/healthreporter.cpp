@@ -16,10 +16,15 @@ using namespace std::chrono_literals;
 namespace
 {
 
-std::string doubtIn(const JsonMembers &report)
+/// Returns the attributes by which other instances learn which version this one tries for them.
+std::string trialsIn(const JsonMembers &report)
 {
-    const auto found = report.find(host_attribute::doubt);
-    return found == report.end() ? std::string() : found->second.text;
+    JsonMembers trials;
+    for (const char *name : {host_attribute::doubt, host_attribute::late, host_attribute::refused}) {
+        if (const auto found = report.find(name); found != report.end())
+            trials.insert(*found);
+    }
+    return printCompact(jsonObject(trials));
 }
 
 std::string withRemark(const std::string &reason, const std::string &remark)
@@ -76,8 +81,7 @@ void HealthReporter::update(JsonMembers attributes)
     if (haveSameValues(jsonObject(m_report), jsonObject(attributes)))
         return;
     m_report = std::move(attributes);
-    // Other instances wait for the end of a doubt.
-    if (report->state != m_sentState || doubtIn(m_report) != m_sentDoubt)
+    if (report->state != m_sentState || trialsIn(m_report) != m_sentTrials)
         schedule(std::max(report->dueAt, Clock::now()));
     else if (!m_rule.hasEnded())
         schedule(std::max(report->dueAt, m_sentAt + (isFailure ? 3 * m_interval : 2s))); // Each error may differ.
@@ -139,7 +143,7 @@ void HealthReporter::send(Message message)
             members["uptime_ms"] = jsonNumber(1 + (report->since - m_startedAt) / 1ms);
         request.body = printCompact(jsonObject(members));
         m_sentState = report->state;
-        m_sentDoubt = doubtIn(m_report);
+        m_sentTrials = trialsIn(m_report);
     } else if (!m_etag.empty()) {
         request.fields.push_back("If-Match: " + m_etag);
     }

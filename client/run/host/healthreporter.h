@@ -58,7 +58,7 @@ private:
     bool m_hasFloor = false; ///< According to the last report that a node has accepted
     std::string m_etag; ///< Of a SharedName, whose deletion must not hit a report of the other instance
     std::optional<InstanceState> m_sentState;
-    std::string m_sentDoubt;
+    std::string m_sentTrials;
     Clock::time_point m_startedAt = Clock::now();
     Clock::time_point m_sentAt;
     std::size_t m_sentTo = 0; ///< Index in Nodes::urls

@@ -585,10 +585,8 @@ JsonMembers Registration::instanceAttributes() const
     for (const auto &[path, cause] : m_notes.waitCauses)
         waiting[path] = jsonString(std::string(waitCauseNames.at(static_cast<std::size_t>(cause))));
     JsonMembers turns;
-    for (const auto &[path, turn] : m_notes.turns) {
-        const std::string state(turnStateNames.at(static_cast<std::size_t>(turn.second)));
-        turns[path] = jsonObject({{"state", jsonString(state)}, {"version", jsonString(turn.first)}});
-    }
+    for (const auto &[path, turn] : m_notes.turns)
+        turns[path] = turn.toJson();
     JsonMembers fallbacks;
     for (const auto &[path, versions] : m_notes.fallbacks)
         fallbacks[path] = jsonArray(versions);
@@ -612,6 +610,8 @@ JsonMembers Registration::instanceAttributes() const
     if (m_notes.doubt)
         own[host_attribute::doubt]
             = jsonString(std::string(doubtStateNames.at(static_cast<std::size_t>(*m_notes.doubt))));
+    if (!m_notes.awaitsHostsSince.empty())
+        own[host_attribute::hostsTurn] = jsonString(m_notes.awaitsHostsSince);
     if (m_notes.restartLimit)
         own[host_attribute::startTimeout] = jsonNumber(m_notes.restartLimit->count());
     return own;

@@ -5,7 +5,7 @@
 
 #include "base/document.h"
 #include "base/offer.h"
-#include "common/api/instances/instancestate.h"
+#include "common/api/turns/turnplace.h"
 #include "net/nodes.h"
 #include "run/host/healthcheck.h"
 #include "run/host/healthreporter.h"
@@ -41,7 +41,8 @@ using WaitCauses = std::map<std::string, WaitCause>; ///< By the paths of their 
 struct HostNotes {
     Refusals refusals{};
     Versions lateStates{};
-    std::map<std::string, std::pair<std::string, TurnState>> turns{}; ///< Each with its version
+    std::map<std::string, TurnReport> turns{};
+    std::string awaitsHostsSince{};
     std::optional<DoubtState> doubt{};
     std::optional<std::chrono::seconds> restartLimit{};
     std::map<std::string, std::vector<std::string>> fallbacks{};

@@ -61,6 +61,8 @@ void TurnWatch::follow()
     if (m_startPlace.isHeld && m_startPlace.version == awaited)
         m_controller.observePlace(m_ledger, std::exchange(m_startPlace, {}), Clock::now());
     m_awaitedVersion = awaited;
+    if (m_controller.queueOf(m_ledger) == m_queue) // Otherwise frequent writes would keep it from asking.
+        return;
     m_queue = m_controller.queueOf(m_ledger);
     m_request.cancel();
     if (m_queue == Controller::Queue::None)

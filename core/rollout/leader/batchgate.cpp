@@ -77,6 +77,7 @@ bool BatchGate::admit(const ResourcePath &application, const Hosts &batch, Direc
             isNext = false;
         const ServiceTurns::Activity activity = m_queues.activityOf(service, m_clusterNow);
         queued += activity.trying + (direction == Direction::Forward ? activity.waiting : 0);
+        queued += activity.absent >= activity.limit ? activity.absent : 0;
         patience = std::max(patience, maxInterruptionOf(activity.startTimeout));
     }
     if (queued != ticket.queueLength && ++ticket.queueLengths[queued] <= maxQueueRounds)
@@ -113,8 +114,9 @@ bool BatchGate::askFor(const ResourcePath &service, const ResourcePath &applicat
 
 std::optional<size_t> BatchGate::limitOf(const ResourcePath &service)
 {
-    const std::optional<InstanceShare> budget = restartBudgetOf(m_store, service);
-    return budget ? std::optional(budget->batchOf(m_queues.activityOf(service, m_clusterNow).size)) : std::nullopt;
+    if (!restartBudgetOf(m_store, service))
+        return std::nullopt;
+    return m_queues.activityOf(service, m_clusterNow).limit;
 }
 
 bool BatchGate::isChangedByOther(const ResourcePath &application, const ResourcePath &host) const

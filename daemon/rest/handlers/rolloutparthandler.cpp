@@ -43,17 +43,20 @@ Response getRolloutPart(const RolloutParts &parts, const Read &read)
     return response;
 }
 
+Response responseOf(const TurnPlace &place)
+{
+    const std::string text = place.print();
+    Response response{.body = toByteArray(text)}; // Never 304, because nothing would end a long poll.
+    response.entityTag = '"' + tagOfText(text) + '"';
+    return response;
+}
+
 Response getLatePlace(const RolloutService &rollouts, const Read &read)
 {
     const ResourcePath application = read.path.subject();
     const auto place = rollouts.latePlaceOf(application, ResourcePath::restore(ResourceKind::Host, read.rolloutHost),
                                             read.isInService);
-    if (!place)
-        return notFound(application);
-    const std::string text = place->print();
-    Response response{.body = toByteArray(text)}; // Never 304, because nothing would end a long poll.
-    response.entityTag = '"' + tagOfText(text) + '"';
-    return response;
+    return place ? responseOf(*place) : notFound(application);
 }
 
 /// A hold outlasts its budget. The status is asked first, because the queue reads the whole service.
@@ -67,6 +70,8 @@ bool isStillHeld(const NodeContext &node, const ResourcePath &application, const
 
 std::optional<Problem> parseRolloutQuery(const Target &target, Read &read)
 {
+    if (read.path.kind() == ResourceKind::Host && target.value("turn") == "hosts")
+        read.rolloutHost = read.path.text();
     const bool isOfRollout = read.path.kind() == ResourceKind::Rollout || read.path.kind() == ResourceKind::Turns;
     if (target.query.empty() || (!isOfRollout && read.path.kind() != ResourceKind::Application))
         return std::nullopt;
@@ -89,6 +94,8 @@ Response getForRolloutHost(const NodeContext &node, const Read &read)
         return getRolloutPart(node.rollouts.parts(), read);
     if (read.path.kind() == ResourceKind::Turns)
         return getLatePlace(node.rollouts, read);
+    if (read.path.kind() == ResourceKind::Host)
+        return responseOf(node.rollouts.placeForHosts(read.path).value_or(TurnPlace()));
     Response response = getRecord(node.store, read);
     if (const ResourcePath rollout = read.path.part(ResourceKind::Rollout); mayRead(read.access, rollout.text())) {
         const auto found = node.rollouts.parts().find(rollout, read.rolloutHost);

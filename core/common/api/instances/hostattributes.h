@@ -28,6 +28,7 @@ inline constexpr const char *siteSupport = "nesoi_sites"; ///< Compat(0.3.0): It
 inline constexpr const char *late = "nesoi_late"; ///< A LateState for each application
 inline constexpr const char *budgetSupport = "nesoi_budget"; ///< Compat(0.4.0): Its `nesoi run` lacks this attribute.
 inline constexpr const char *turn = "nesoi_turn"; ///< A version and a TurnState for each application
+inline constexpr const char *hostsTurn = "nesoi_hosts_turn"; ///< Since when a restart for new hosts waits for its turn
 inline constexpr const char *doubt = "nesoi_doubt"; ///< A DoubtState
 inline constexpr const char *fallback = "nesoi_fallback"; ///< Versions with secrets to which it may still fall back
 inline constexpr const char *interrupted = "nesoi_interrupted"; ///< It has served until a restart; only in reports.

@@ -10,6 +10,18 @@
 namespace nesoi
 {
 
+ConfigValue TurnReport::toJson() const
+{
+    ConfigValue object{ConfigValue::Type::Object};
+    if (!since.empty() && since != version)
+        object.set("since", ConfigValue::string(since));
+    object.set("state", ConfigValue::string(std::string(turnStateNames.at(std::size_t(state)))));
+    if (isUndo)
+        object.set("undo", jsonBoolean(true));
+    object.set("version", ConfigValue::string(version));
+    return object;
+}
+
 TurnPlace TurnPlace::parse(const ConfigValue &object)
 {
     const auto duration = [&object](const char *key) {
@@ -24,10 +36,12 @@ TurnPlace TurnPlace::parse(const ConfigValue &object)
                     .refusedBy = stringMember(object, "refused_by"),
                     .isUntried = flagMember(object, "untried"),
                     .awaitsCanary = flagMember(object, "awaits_canary"),
+                    .isSecondCanary = flagMember(object, "second_canary"),
                     .isHeld = flagMember(object, "held"),
                     .isServiceDown = flagMember(object, "service_down"),
                     .startVersion = stringMember(object, "start_version"),
-                    .advice = parseEnumName<DoubtAdvice>(doubtAdviceNames, stringMember(object, "advice"))};
+                    .advice = parseEnumName<DoubtAdvice>(doubtAdviceNames, stringMember(object, "advice")),
+                    .scoutAdvice = parseEnumName<DoubtAdvice>(doubtAdviceNames, stringMember(object, "scout"))};
     if (object.find("batches_ahead"))
         place.batchesAhead = countMember(object, "batches_ahead");
     return place;
@@ -54,6 +68,10 @@ std::string TurnPlace::print() const
         object.set("held", jsonBoolean(isHeld));
         object.set("service_down", jsonBoolean(isServiceDown));
         object.set("advice", ConfigValue::string(std::string(doubtAdviceNames.at(std::size_t(*advice)))));
+    }
+    if (scoutAdvice) {
+        object.set("second_canary", jsonBoolean(isSecondCanary));
+        object.set("scout", ConfigValue::string(std::string(doubtAdviceNames.at(std::size_t(*scoutAdvice)))));
     }
     return printCompact(object);
 }

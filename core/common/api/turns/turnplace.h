@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "common/api/instances/instancestate.h"
 #include "common/values/value.h"
 
 #include <algorithm>
@@ -16,17 +17,28 @@
 namespace nesoi
 {
 
-/// What the other instances of its service and site mean for one with a DoubtState.
+/// Whether a failing instance should try its other version, given what the others of its service have found out.
 enum class DoubtAdvice : std::uint8_t {
-    Unheard, ///< The node does not know of its doubt yet.
+    Unheard, ///< The node does not know of its failure yet.
     Wait, ///< Another one compares.
     Compare,
     Alone, ///< There is no other one.
-    Follow, ///< Another one serves with the earlier version.
-    Keep, ///< Another one has failed with that, too.
+    Follow, ///< Another one serves with that version.
+    Keep, ///< Another one fails with that, too, or tries it.
 };
 inline constexpr std::array<std::string_view, 6> doubtAdviceNames{"unheard", "wait",   "compare",
                                                                   "alone",   "follow", "keep"};
+
+/// What an instance says about one application in the attribute `nesoi_turn`.
+struct TurnReport {
+    TurnState state = TurnState::Waiting;
+    std::string version{};
+    std::string since{}; ///< The first version for which it has waited since its last trial; may be empty
+    bool isUndo = false; ///< The program has served with this content before.
+
+    [[nodiscard]] ConfigValue toJson() const;
+    bool operator==(const TurnReport &) const = default;
+};
 
 /// The place of a host in a queue for the stored version, as any node sees it (docs/internals/turns.md).
 struct TurnPlace {
@@ -45,10 +57,13 @@ struct TurnPlace {
     // Only in the queue of a service:
     bool isUntried = false; ///< The version needs a canary.
     bool awaitsCanary = false; ///< That is another host.
+    bool isSecondCanary = false; ///< Another host has refused the untried version.
     bool isHeld = false;
     bool isServiceDown = false;
     std::string startVersion{}; ///< What an instance should start with, unless that is the stored version
     std::optional<DoubtAdvice> advice{}; ///< Compat(0.4.0): Its nodes give none.
+    /// The same for a choice between the stored version and an earlier one. Compat(0.5.0): Its nodes give none.
+    std::optional<DoubtAdvice> scoutAdvice{};
 
     [[nodiscard]] static TurnPlace parse(const ConfigValue &object);
     [[nodiscard]] std::string print() const;

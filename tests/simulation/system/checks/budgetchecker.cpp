@@ -14,6 +14,10 @@ namespace
 {
 
 constexpr VirtualTime maxWait = 5 * minute; ///< For a trial during an outage, and for a write besides its turns
+constexpr VirtualTime reportTime = 2 * second; ///< Until all nodes act on a report
+constexpr VirtualTime maxAbsence = 10 * minute;
+constexpr VirtualTime pauseAfterStop = 10 * second; ///< In which a deploy may stop the next instance
+constexpr size_t crashesInLoop = 3;
 constexpr VirtualTime maxUndoPause = 10 * second; ///< Between two turns. A canary bakes for longer.
 
 } // namespace
@@ -39,10 +43,17 @@ void BudgetChecker::started(const Machine &machine)
     m_interruptedAt.erase(machine.number);
 }
 
+void BudgetChecker::exits(const Machine &machine)
+{
+    if (m_world.crashes(machine))
+        m_crashes.insert(machine.number);
+}
+
 void BudgetChecker::interrupts(const Machine &machine, const Machine::Configs &next)
 {
     const bool wasServing = isServing(machine);
     m_interruptedAt[machine.number] = m_world.now();
+    m_inTurn.insert(machine.number);
     const bool isEmergency = std::ranges::any_of(Script::applications, [&](Script::Application application) {
         return next[application] != machine.configs[application] && m_emergencies.contains(next[application]);
     });
@@ -55,21 +66,36 @@ void BudgetChecker::interrupts(const Machine &machine, const Machine::Configs &n
 
 bool BudgetChecker::isServing(const Machine &machine) const
 {
-    return m_world.isHealthy(machine) && !m_interruptedAt.contains(machine.number) && !machine.isRetired;
+    const bool passes = m_world.script.hasHealthCheck ? m_world.isHealthy(machine) : machine.readyAt.has_value();
+    return passes && !m_interruptedAt.contains(machine.number) && !machine.isTerminating;
+}
+
+/// Returns whether an instance has just served, and the nodes can know that it no longer does.
+bool BudgetChecker::isAway(const Machine &machine) const
+{
+    const auto served = m_servedAt.find(machine.number);
+    if (served == m_servedAt.end() || isServing(machine) || machine.isRetired || m_world.now() < machine.inServiceFrom
+        || m_crashes.count(machine.number) >= crashesInLoop)
+        return false;
+    const VirtualTime absence = m_world.now() - served->second;
+    const VirtualTime noticingTime = reportTime + (machine.isTerminating ? 0 : m_world.script.ttl);
+    return (m_interruptedAt.contains(machine.number) || absence > noticingTime)
+        && absence < m_world.script.restartTime(m_world.script.startTime);
 }
 
 /// An instance that has just served uses the budget until it is back, whatever has stopped it.
 void BudgetChecker::checkGate(const Machine &machine, const Machine::Configs &next)
 {
     count(Check::Gate, "a serving instance is interrupted");
-    const auto away = std::ranges::count_if(m_world.machines, [this](const Machine &other) {
-        return !other.isRetired && !isServing(other) && m_world.now() < other.healthyAt + m_world.restartTime();
+    const auto away = std::ranges::count_if(m_world.machines, [this](const Machine &one) { return isAway(one); });
+    const auto size = std::ranges::count_if(m_world.machines, [this](const Machine &one) {
+        return !one.isRetired || m_world.now() < one.healthyAt + maxAbsence;
     });
-    if (size_t(away) > m_world.budget())
+    const qint64 budget = std::max<qint64>(1, size * m_world.script.budget / 100);
+    if (away > budget)
         violated(Check::Gate, machine,
                  QByteArray(next == machine.configs ? "restarts for new hosts" : "restarts") + ", so "
-                     + QByteArray::number(away) + " instances are away with a budget of "
-                     + QByteArray::number(m_world.budget()));
+                     + QByteArray::number(away) + " instances are away with a budget of " + QByteArray::number(budget));
 }
 
 /// A master gets only a version that has passed elsewhere.
@@ -77,8 +103,7 @@ void BudgetChecker::checkMaster(const Machine &machine, const Machine::Configs &
 {
     count(Check::Master, "a master is interrupted");
     for (const size_t config : next) {
-        if (std::ranges::none_of(m_world.machines,
-                                 [=](const Machine &one) { return one.healthyConfigs.contains(config); }))
+        if (!m_served.contains(config))
             violated(Check::Master, machine, "is the master, and the first to try " + QByteArray::number(config));
     }
 }
@@ -92,8 +117,15 @@ void BudgetChecker::tick(Registry &registry)
     for (const Machine &machine : m_world.machines) {
         if (machine.isRetired)
             continue;
-        if (!isServing(machine))
-            m_busyAt = m_world.now();
+        if (!isServing(machine)) {
+            m_busyAt = std::max(m_busyAt, m_world.now() + (m_inTurn.contains(machine.number) ? 0 : pauseAfterStop));
+        } else if (machine.heardSince) {
+            m_servedAt[machine.number] = m_world.now();
+            m_served.insert(machine.configs.begin(), machine.configs.end());
+            m_inTurn.erase(machine.number);
+        }
+        if (machine.runsSince.value_or(farAhead) < m_world.now() - maxWait)
+            m_crashes.erase(machine.number);
         if (!m_world.wouldWork(machine, stored) || m_world.now() < std::max(machine.diskFullUntil, m_partitionEnd))
             m_obstructedAt = m_world.now();
         checkLag(machine, stored);
@@ -121,7 +153,7 @@ void BudgetChecker::checkLag(const Machine &machine, const Machine::Configs &sto
 {
     const VirtualTime maxLag = maxWait + qint64(m_world.script.instances) * m_world.restartTime();
     for (const Script::Application application : Script::applications) {
-        VirtualTime &arrival = m_arrivals[{machine.number, application}];
+        VirtualTime &arrival = m_arrivals.try_emplace({machine.number, application}, m_world.now() - 1).first->second;
         for (const DirectWrite &write : m_writes) {
             const bool hasArrived
                 = machine.configs[application] == stored[application] || machine.configs[application] == write.config;

@@ -19,6 +19,7 @@ public:
 
     void happened(const Script::Event &event) override;
     void started(const Machine &machine) override;
+    void exits(const Machine &machine) override;
     void interrupts(const Machine &machine, const Machine::Configs &next) override;
     void tick(Registry &registry) override;
 
@@ -35,10 +36,15 @@ private:
     void checkLag(const Machine &machine, const Machine::Configs &stored);
     void checkUndo();
     [[nodiscard]] bool isServing(const Machine &machine) const;
+    [[nodiscard]] bool isAway(const Machine &machine) const;
 
     std::vector<DirectWrite> m_writes;
     std::map<std::pair<size_t, Script::Application>, VirtualTime> m_arrivals; ///< The time of a machine's newest write
     std::map<size_t, VirtualTime> m_interruptedAt; ///< By machine, until its next start
+    std::map<size_t, VirtualTime> m_servedAt; ///< By machine, the last time that it has served and was registered
+    std::multiset<size_t> m_crashes; ///< Has a machine once for each recent crash
+    std::set<size_t> m_inTurn; ///< The machines that Nesoi has interrupted, until they serve again
+    std::set<size_t> m_served; ///< The configurations with which an instance has served
     std::set<size_t> m_emergencies;
     std::optional<DirectWrite> m_undo; ///< Until the next change
     VirtualTime m_partitionEnd = longAgo;

@@ -133,6 +133,8 @@ ConfigValue SystemHost::attributes() const
                {ConfigValue::Type::Array, {}, {ConfigValue::string("site-" + std::to_string(m_machine.site))}});
     if (m_notes.doubt)
         object.set(host_attribute::doubt, enumValue(doubtStateNames, *m_notes.doubt));
+    if (!m_notes.awaitsHostsSince.empty())
+        object.set(host_attribute::hostsTurn, ConfigValue::string(m_notes.awaitsHostsSince));
     if (m_notes.restartLimit)
         object.set(host_attribute::startTimeout, jsonNumber(m_notes.restartLimit->count()));
     for (const Script::Application application : Script::applications) {
@@ -144,8 +146,7 @@ ConfigValue SystemHost::attributes() const
         if (notes.late)
             setEntry(object, host_attribute::late, application, enumValue(lateStateNames, *notes.late));
         if (notes.turn)
-            setEntry(object, host_attribute::turn, application,
-                     objectWithVersion(notes.turnVersion, "state", enumValue(turnStateNames, *notes.turn)));
+            setEntry(object, host_attribute::turn, application, notes.turn->toJson());
     }
     return object;
 }
@@ -184,7 +185,11 @@ void SystemHost::sendHealth(RegistryNode &node, const client::ReportRule::Report
 {
     const Health health{report.state, m_rule.isInterrupted(), m_notes};
     const bool isFailure = report.state == InstanceState::Unhealthy;
-    const bool isUrgent = !m_sent || m_sent->state != report.state || m_sent->notes.doubt != m_notes.doubt;
+    const auto isSameTrial = [](const Notes::Application &a, const Notes::Application &b) {
+        return a.late == b.late && a.refusal == b.refusal;
+    };
+    const bool isUrgent = !m_sent || m_sent->state != report.state || m_sent->notes.doubt != m_notes.doubt
+        || !std::ranges::equal(m_sent->notes.applications, m_notes.applications, isSameTrial);
     const VirtualTime pause = health == m_sent ? 100 * second : isFailure ? m_world.script.ttl : 2 * second;
     if (m_world.steadyNow() < report.dueAt || (!isUrgent && m_world.now() < m_sentAt + pause))
         return;

@@ -24,13 +24,13 @@ public:
             std::optional<RefusedVersion> refusal{};
             bool refusesRollout = false;
             std::optional<LateState> late{};
-            std::optional<TurnState> turn{};
-            std::string turnVersion{};
+            std::optional<TurnReport> turn{};
 
             bool operator==(const Application &) const = default;
         };
         std::array<Application, Script::applications.size()> applications{};
         std::optional<DoubtState> doubt{};
+        std::string awaitsHostsSince{};
         std::optional<std::chrono::seconds> restartLimit{};
         bool isTrial = false;
 

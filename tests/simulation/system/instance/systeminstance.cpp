@@ -62,6 +62,7 @@ void SystemInstance::startProcess()
     const VirtualTime probation = script.probation / (m_world.has(Mutant::ShortProbation) ? 10 : 1);
     Controller::Options options{.notice
                                 = script.restartsOnChange ? Controller::Notice::Direct : Controller::Notice::None,
+                                .interrupts = script.restartsOnChange,
                                 .hasHealthCheck = script.hasHealthCheck};
     if (!script.isJob())
         options.ttl = std::chrono::seconds(script.ttl / second);
@@ -90,12 +91,28 @@ void SystemInstance::runProcess()
         hasNews |= watch.poll(node);
     if (hasNews)
         reconcile();
+    if (m_controller->hostsTurn() && m_world.now() >= m_asksForHostsAt)
+        askForHostsTurn(node);
     while (m_world.now() >= m_checksAt || m_world.steadyNow() >= m_dueTime) {
         if (m_world.steadyNow() < m_dueTime)
             check();
         reconcile();
     }
     m_host->sendReports();
+}
+
+void SystemInstance::askForHostsTurn(RegistryNode *node)
+{
+    client::HostsTurn &turn = *m_controller->hostsTurn();
+    if (node) {
+        const auto place = node->latecomers().services().placeForHosts(m_machine.host, m_world.clusterNow());
+        turn.observe(place.value_or(TurnPlace()), m_world.steadyNow());
+    } else {
+        turn.missPlace(m_world.steadyNow());
+    }
+    m_asksForHostsAt = m_world.now() + (turn.hasCome() ? 0 : turn.pause().count() * second);
+    m_world.expectChange(m_asksForHostsAt);
+    reconcile();
 }
 
 /// The process has exited, or its machine is down. In that case it gets no notice.
@@ -124,6 +141,7 @@ void SystemInstance::terminate(VirtualTime downUntil)
     if (isRepeated) // A service manager sends only one SIGTERM.
         return;
     m_world.log(m_machine, [] { return "is told to stop"; });
+    m_machine.isTerminating = true;
     m_controller->stoppedFromOutside(m_world.steadyNow());
     for (const Script::Application application : Script::applications)
         m_host->noteStop(application, m_watches[application].rule().versionToReport());
@@ -178,10 +196,10 @@ void SystemInstance::publish(bool hasCurrentVersions)
         own.refusal = ledger.refusal();
         own.refusesRollout = own.refusal && own.refusal->version == watch.rule().versionToReport();
         own.late = ledger.lateState();
-        own.turn = ledger.turnState();
-        if (own.turn)
-            own.turnVersion = ledger.storedVersion();
+        own.turn = ledger.turnReport();
     }
+    if (const client::HostsTurn *turn = m_controller->hostsTurn())
+        notes.awaitsHostsSince = turn->waitsSince();
     if (notes == last)
         return;
     m_host->setNotes(std::move(notes));
@@ -218,7 +236,7 @@ Controller::Files SystemInstance::renderings() const
         return Current;
     if (!m_writtenHostList)
         return m_hostList ? Unwritten : Unavailable;
-    return m_hostList == m_writtenHostList ? Current : Changed;
+    return m_hostList == m_writtenHostList ? Current : NewHosts;
 }
 
 Machine::Configs SystemInstance::writtenConfigs() const
@@ -233,7 +251,7 @@ Machine::Configs SystemInstance::writtenConfigs() const
 
 void SystemInstance::startProgram()
 {
-    m_keepsHost = false;
+    m_keepsHost = m_machine.isTerminating = false;
     m_program.start(writtenConfigs());
     m_controller->started(false, m_world.steadyNow());
     if (m_world.script.isJob())

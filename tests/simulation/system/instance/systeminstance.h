@@ -34,6 +34,7 @@ public:
 private:
     void startProcess();
     void runProcess();
+    void askForHostsTurn(RegistryNode *node);
     void endProcess();
     void reconcile();
     void carryOut(const client::Controller::Plan &plan);
@@ -63,6 +64,7 @@ private:
     std::optional<size_t> m_hostList; ///< The last one that a node has sent
     client::Controller::Time m_dueTime;
     VirtualTime m_programStartedAt = 0;
+    VirtualTime m_asksForHostsAt = 0;
     VirtualTime m_checksAt = farAhead;
     std::optional<VirtualTime> m_startsAgainAt; ///< Set after SIGTERM
     bool m_keepsHost = false; ///< The present restart lets the host expire.

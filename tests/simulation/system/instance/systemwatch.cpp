@@ -138,7 +138,7 @@ void SystemWatch::askForPlace(RegistryNode *node)
     std::chrono::seconds pause = m_ledger.turn().pause();
     if (node) {
         const auto ask
-            = m_queue.first == client::Controller::Queue::Service ? &Latecomers::placeInService : &Latecomers::placeOf;
+            = m_queue == client::Controller::Queue::Service ? &Latecomers::placeInService : &Latecomers::placeOf;
         const TurnPlace place
             = (node->latecomers().*ask)(m_path, m_machine.host, m_world.clusterNow()).value_or(TurnPlace());
         if (m_world.scenario.tracesNodes)
@@ -162,10 +162,10 @@ void SystemWatch::follow()
     }
     std::ignore = m_ledger.takeTransitions();
     keepMemory();
-    if (const std::pair queue(m_controller.queueOf(m_ledger), m_ledger.awaitedVersion()); queue != m_queue) {
+    if (const client::Controller::Queue queue = m_controller.queueOf(m_ledger); queue != m_queue) {
         m_queue = queue;
-        m_asksAt = queue.first == client::Controller::Queue::None ? farAhead
-                                                                  : m_world.now() + (queue.second.empty() ? 0 : second);
+        const VirtualTime pause = m_ledger.awaitedVersion().empty() ? 0 : second;
+        m_asksAt = queue == client::Controller::Queue::None ? farAhead : m_world.now() + pause;
     }
 }
 

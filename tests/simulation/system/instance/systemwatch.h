@@ -68,7 +68,7 @@ private:
     RecordPointer m_rollout; ///< The last one that the rule has accepted
     client::SharedOffer m_candidate;
 
-    std::pair<client::Controller::Queue, std::string> m_queue; ///< With the awaited version
+    client::Controller::Queue m_queue = client::Controller::Queue::None;
     VirtualTime m_asksAt = farAhead;
 };
 

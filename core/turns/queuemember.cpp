@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "turns/queuemember.h"
+
+#include "common/api/instances/hostattributes.h"
+#include "common/files/formats/format.h"
+#include "instances/watchedhost.h"
+#include "resource/statusrecords.h"
+#include "rollout/records/recordmembers.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// A deploy stops the next instance soon after this one is back, and a turn must not get in between.
+constexpr qint64 deployPause = 10'000'000;
+
+void readAttributes(const Store &store, QueueMember &member)
+{
+    const Record &record = member.instance.attributes();
+    member.changedAt = record.changedAt;
+    member.versions = ReportedVersions::parse(record);
+    std::erase_if(member.versions, [&](const auto &entry) { return !member.instance.mayRead(store, entry.first); });
+    member.labels.clear();
+    for (const ConfigValue &label : entriesOf(record, "labels"))
+        member.labels.push_back(label.text);
+    member.doubt
+        = parseEnumName<DoubtState>(doubtStateNames, asStd(plainStringIn(record.body(), host_attribute::doubt)));
+    member.awaitsHostsSince = parseMoment(plainStringIn(record.body(), host_attribute::hostsTurn).toByteArray());
+    member.lacksSecret
+        = std::ranges::any_of(entriesOf(record, host_attribute::refused), [](const ConfigValue &refusal) {
+              return RefusedVersion::parse(refusal).cause == HostCause::Secret;
+          });
+    member.isInterrupted = isInterruptedInstance(record.body());
+}
+
+} // namespace
+
+void QueueMember::read(const Store &store, const Instance &latest, qint64 now)
+{
+    instance = latest;
+    seenAt = now;
+    startTimeout = instance.startTimeout();
+    isMaster = instance.host && nesoi::isMaster(instance.host->body());
+    const RecordPointer last = instance.host ? instance.host : store.findIncludingTombstone(instance.path);
+    servedAt = last ? last->updatedAt().toMicroseconds() : 0;
+    if (instance.state == InstanceState::Unhealthy) // Its host may have been deleted long after it has expired.
+        servedAt = std::min(servedAt, instance.since);
+    if (changedAt != instance.attributes().changedAt)
+        readAttributes(store, *this);
+    if (hasExited(instance.state) || (!instance.isAlive() && !instance.report))
+        doubt.reset();
+}
+
+void QueueMember::decideUse(bool isTrying, bool refuses, qint64 longestStart, qint64 now)
+{
+    using enum BudgetUse;
+    if (instance.isAlive()) {
+        const bool isSettling = now < downAt + (lastDownFor == Turn ? TurnBudget::settleTime : deployPause);
+        use = isTrying ? Turn : isSettling ? lastDownFor : None;
+        return;
+    }
+    if ((isInterrupted || (mayHaveTurn && (isTrying || refuses))) && !hasExited(instance.state) && !isDownTooLong(now))
+        use = Turn;
+    else
+        use = now < servedAt + longestStart && !instance.crashLoopEnd && !instance.isOutOfService ? Absence : None;
+    lastDownFor = use;
+    downAt = now;
+}
+
+bool QueueMember::isDownTooLong(qint64 now) const
+{
+    return !instance.isAlive() && std::abs(now - instance.since) > maxInterruptionOf(startTimeout);
+}
+
+bool QueueMember::isComing(qint64 longestStart, qint64 now) const
+{
+    const bool isStarting = instance.state == InstanceState::Starting || instance.state == InstanceState::Unhealthy;
+    return use == BudgetUse::None && !instance.isAlive() && !instance.isOutOfService
+        && (instance.crashLoopEnd || (isStarting && now < instance.since + longestStart));
+}
+
+} // namespace nesoi
