@@ -102,6 +102,9 @@ AffectedInstances::AffectedInstances(Nodes &nodes, const std::vector<std::string
         m_doubt = "the token has no permission to read all hosts";
     else if (reader.hasFailed())
         m_doubt = reader.hasTime() ? "no node could list the current hosts" : "counting would take too long";
+    const std::string &first = *applications.begin();
+    if (!m_users.empty())
+        leaveOutForbiddenHosts(reader, applications.size() == 1 && first != "/app/" ? first : "/srv");
 }
 
 /// Reads the services whose hosts mention one of the applications.
@@ -142,9 +145,24 @@ void AffectedInstances::readService(Reader &reader, const std::string &service)
             continue;
         for (const auto &[application, version] : usedApplications(host)) {
             Users &users = m_users[application];
-            ++users.count;
+            users.hosts.insert(path + '/' + host.key);
             if (printCompact(host.at(host_attribute::fileSupport)) != "1")
                 users.oldHosts.push_back(path + '/' + host.key);
+        }
+    }
+}
+
+/// No write reaches a host whose token may not read the application. If the node cannot tell, such hosts stay.
+void AffectedInstances::leaveOutForbiddenHosts(Reader &reader, const std::string &subject)
+{
+    const ConfigValue list = reader.read("/instances?limit=1000&path=" + subject).value_or(ConfigValue());
+    for (const ConfigValue &instance : list.at("instances").children) {
+        for (const ConfigValue &use : instance.at("applications").children) {
+            if (flagMember(use, "trusted"))
+                continue;
+            Users &users = m_users[use.key];
+            users.hosts.erase(instance.at("host").text);
+            std::erase(users.oldHosts, instance.at("host").text);
         }
     }
 }
@@ -173,7 +191,7 @@ void AffectedInstances::logCount(const std::string &path, const std::string &sub
     if (application.empty())
         return;
     const auto users = m_users.find(application);
-    if (const std::size_t count = users == m_users.end() ? 0 : users->second.count; count > 0)
+    if (const std::size_t count = users == m_users.end() ? 0 : users->second.hosts.size(); count > 0)
         log(subject + application + verb + (m_doubt.empty() ? "" : "at least ") + std::to_string(count)
             + (count == 1 ? " live instance" : " live instances") + consequence);
     if (!m_doubt.empty() && !std::exchange(m_hasLoggedDoubt, true))

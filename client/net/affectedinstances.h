@@ -34,12 +34,13 @@ public:
 private:
     class Reader;
     struct Users {
-        std::size_t count = 0;
+        std::set<std::string> hosts;
         std::vector<std::string> oldHosts;
     };
 
     void search(Reader &reader, const std::set<std::string> &applications);
     void readService(Reader &reader, const std::string &service);
+    void leaveOutForbiddenHosts(Reader &reader, const std::string &subject);
     void logCount(const std::string &path, const std::string &subject, const char *verb,
                   const std::string &consequence);
 

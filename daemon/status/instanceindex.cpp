@@ -4,6 +4,8 @@
 #include "status/instanceindex.h"
 
 #include "instances/oldclients.h"
+#include "resource/token.h"
+#include "store/absence.h"
 
 #include <algorithm>
 
@@ -38,13 +40,20 @@ QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &ho
             m_oldInstances.erase(old);
         concerned.insert(application);
     }
+    const std::shared_ptr<const Token> lastToken = m_forbidden.take(host.text());
     if (!instance || instance->state == InstanceState::Stopped)
         return concerned;
     const qint64 startTimeout = instance->startTimeout();
     for (const auto &[application, versions] : reported) {
         concerned.insert(application);
-        if (!instance->tokenRefusal && !instance->mayRead(store, application))
-            continue;
+        if (!instance->mayRead(store, application)) {
+            const bool isRefused = instance->host && findTokenRefusal(store, *instance->host);
+            const auto token = isRefused ? lastToken : store.accountOf(instance->attributes().client()).token;
+            if (token)
+                m_forbidden[host.text()] = token;
+            if (!instance->tokenRefusal || (token && !mayReadAsWriterOf(*token, host.text(), application.text())))
+                continue;
+        }
         ++m_services[application][service];
         m_hosts[host.text()].emplace_back(application, versions);
         if (startTimeout > Rollout::defaultTimeout) {

@@ -56,6 +56,9 @@ private:
         bool patchesOnlyJson = false;
     };
 
+    /// The tokens of the hosts that name an application without the permission to read it, as they were at the last
+    /// heartbeat. The Store forgets the rules of a revoked token.
+    QHash<QByteArray, std::shared_ptr<const Token>> m_forbidden;
     QHash<ResourcePath, QMap<QByteArray, OldInstance>> m_oldInstances;
     QHash<ResourcePath, Groups> m_applications;
     QHash<ResourcePath, QHash<QByteArray, qint64>> m_services; ///< With the numbers of their instances.
