@@ -5001,6 +5001,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
         <translation>Wie viele Instanzen eines Dienstes gleichzeitig für eine neue Version neu starten oder neu laden dürfen: eine Zahl oder ein Prozentsatz wie 25%. Die anderen warten, bis sie an der Reihe sind.</translation>
     </message>
+    <message>
+        <source>Services that count for rollouts and reverts</source>
+        <translation>Dienste, die für Rollouts und Rücknahmen zählen</translation>
+    </message>
+    <message>
+        <source>Paths or prefixes, such as “/srv/shop, /srv/prod-*”. Other services get a change at its promotion.</source>
+        <translation>Pfade oder Präfixe wie „/srv/shop, /srv/prod-*“. Andere Dienste erhalten eine Änderung bei ihrer Freigabe.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyLock</name>
@@ -5122,6 +5130,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1% floor, budget %2</source>
         <translation>Untergrenze %1 %, Budget %2</translation>
+    </message>
+    <message>
+        <source>Only the instances in %1 count for rollouts and reverts.</source>
+        <extracomment>%1: paths of services, such as /srv/prod-*.</extracomment>
+        <translation>Für Rollouts und Rücknahmen zählen nur die Instanzen in %1.</translation>
     </message>
 </context>
 <context>
@@ -6182,6 +6195,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Lost sites: %1</source>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>Unerreichbare Standorte: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because the policy does not name its service: %1</source>
+        <translation>Übersprungen, weil die Richtlinie den Dienst nicht nennt: %1</translation>
     </message>
 </context>
 <context>

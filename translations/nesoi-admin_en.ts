@@ -5001,6 +5001,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
         <translation>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</translation>
     </message>
+    <message>
+        <source>Services that count for rollouts and reverts</source>
+        <translation>Services that count for rollouts and reverts</translation>
+    </message>
+    <message>
+        <source>Paths or prefixes, such as “/srv/shop, /srv/prod-*”. Other services get a change at its promotion.</source>
+        <translation>Paths or prefixes, such as “/srv/shop, /srv/prod-*”. Other services get a change at its promotion.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyLock</name>
@@ -5122,6 +5130,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1% floor, budget %2</source>
         <translation>%1% floor, budget %2</translation>
+    </message>
+    <message>
+        <source>Only the instances in %1 count for rollouts and reverts.</source>
+        <extracomment>%1: paths of services, such as /srv/prod-*.</extracomment>
+        <translation>Only the instances in %1 count for rollouts and reverts.</translation>
     </message>
 </context>
 <context>
@@ -6182,6 +6195,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Lost sites: %1</source>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>Lost sites: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because the policy does not name its service: %1</source>
+        <translation>Skipped because the policy does not name its service: %1</translation>
     </message>
 </context>
 <context>

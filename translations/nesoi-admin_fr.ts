@@ -5001,6 +5001,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
         <translation>Combien d’instances d’un service peuvent redémarrer ou recharger en même temps pour une nouvelle version&#xa0;: un nombre, ou un pourcentage comme 25%. Les autres attendent leur tour.</translation>
     </message>
+    <message>
+        <source>Services that count for rollouts and reverts</source>
+        <translation>Services qui comptent pour les déploiements et les annulations</translation>
+    </message>
+    <message>
+        <source>Paths or prefixes, such as “/srv/shop, /srv/prod-*”. Other services get a change at its promotion.</source>
+        <translation>Des chemins ou des préfixes, comme «&#xa0;/srv/shop, /srv/prod-*&#xa0;». Les autres services reçoivent une modification lors de sa promotion.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyLock</name>
@@ -5122,6 +5130,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1% floor, budget %2</source>
         <translation>Plancher %1 %, budget %2</translation>
+    </message>
+    <message>
+        <source>Only the instances in %1 count for rollouts and reverts.</source>
+        <extracomment>%1: paths of services, such as /srv/prod-*.</extracomment>
+        <translation>Seules les instances de %1 comptent pour les déploiements et les annulations.</translation>
     </message>
 </context>
 <context>
@@ -6182,6 +6195,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Lost sites: %1</source>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>Sites perdus&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because the policy does not name its service: %1</source>
+        <translation>Ignorés car la politique ne nomme pas leur service&#xa0;: %1</translation>
     </message>
 </context>
 <context>

@@ -4922,6 +4922,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
         <translation>新しいバージョンのために同時に再起動または再読み込みできる、サービスのインスタンスの数です。数値か、25% などの割合で指定します。ほかのインスタンスは順番を待ちます。</translation>
     </message>
+    <message>
+        <source>Services that count for rollouts and reverts</source>
+        <translation>ロールアウトと自動復元の判断対象となるサービス</translation>
+    </message>
+    <message>
+        <source>Paths or prefixes, such as “/srv/shop, /srv/prod-*”. Other services get a change at its promotion.</source>
+        <translation>「/srv/shop, /srv/prod-*」のようなパスまたはプレフィックスです。その他のサービスは昇格時に変更を受け取ります。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyLock</name>
@@ -5041,6 +5049,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1% floor, budget %2</source>
         <translation>下限 %1%、再起動上限 %2</translation>
+    </message>
+    <message>
+        <source>Only the instances in %1 count for rollouts and reverts.</source>
+        <extracomment>%1: paths of services, such as /srv/prod-*.</extracomment>
+        <translation>ロールアウトと自動復元の判断対象は %1 のインスタンスだけです。</translation>
     </message>
 </context>
 <context>
@@ -6099,6 +6112,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Lost sites: %1</source>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>到達できないサイト: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because the policy does not name its service: %1</source>
+        <translation>ポリシーにサービスが指定されていないためスキップ: %1</translation>
     </message>
 </context>
 <context>

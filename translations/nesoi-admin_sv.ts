@@ -5001,6 +5001,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
         <translation>Hur många instanser av en tjänst som samtidigt får starta om eller läsa om konfigurationen för en ny version: ett antal eller en andel som 25%. De andra väntar på sin tur.</translation>
     </message>
+    <message>
+        <source>Services that count for rollouts and reverts</source>
+        <translation>Tjänster som räknas för utrullningar och återtaganden</translation>
+    </message>
+    <message>
+        <source>Paths or prefixes, such as “/srv/shop, /srv/prod-*”. Other services get a change at its promotion.</source>
+        <translation>Sökvägar eller prefix, till exempel ”/srv/shop, /srv/prod-*”. Andra tjänster får en ändring när den släpps till alla.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyLock</name>
@@ -5122,6 +5130,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1% floor, budget %2</source>
         <translation>Miniminivå %1 %, budget %2</translation>
+    </message>
+    <message>
+        <source>Only the instances in %1 count for rollouts and reverts.</source>
+        <extracomment>%1: paths of services, such as /srv/prod-*.</extracomment>
+        <translation>Bara instanserna i %1 räknas för utrullningar och återtaganden.</translation>
     </message>
 </context>
 <context>
@@ -6182,6 +6195,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Lost sites: %1</source>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>Onåbara platser: %1</translation>
+    </message>
+    <message>
+        <source>Skipped because the policy does not name its service: %1</source>
+        <translation>Hoppas över (policyn nämner inte tjänsten): %1</translation>
     </message>
 </context>
 <context>

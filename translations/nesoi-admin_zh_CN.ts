@@ -4922,6 +4922,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>How many instances of a service may restart or reload for a new version at once: a number, or a percentage such as 25%. The others wait for their turn.</source>
         <translation>一个服务中可同时为新版本重启或重新加载的实例数：一个数字，或 25% 这样的百分比。其余实例排队等待。</translation>
     </message>
+    <message>
+        <source>Services that count for rollouts and reverts</source>
+        <translation>计入灰度发布和还原的服务</translation>
+    </message>
+    <message>
+        <source>Paths or prefixes, such as “/srv/shop, /srv/prod-*”. Other services get a change at its promotion.</source>
+        <translation>路径或前缀，例如“/srv/shop, /srv/prod-*”。其他服务在全量发布时获得更改。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyLock</name>
@@ -5041,6 +5049,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1% floor, budget %2</source>
         <translation>下限 %1%，预算 %2</translation>
+    </message>
+    <message>
+        <source>Only the instances in %1 count for rollouts and reverts.</source>
+        <extracomment>%1: paths of services, such as /srv/prod-*.</extracomment>
+        <translation>只有 %1 中的实例计入灰度发布和还原。</translation>
     </message>
 </context>
 <context>
@@ -6099,6 +6112,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Lost sites: %1</source>
         <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
         <translation>失联站点：%1</translation>
+    </message>
+    <message>
+        <source>Skipped because the policy does not name its service: %1</source>
+        <translation>因策略未指定其服务而跳过：%1</translation>
     </message>
 </context>
 <context>

@@ -37,6 +37,10 @@ QStringList PolicyTexts::rulesBeyond(const Policy &policy, const Policy &other)
         add(field, text.arg(QString::fromStdString(share.value_or(InstanceShare()).toText())));
     };
     add("covers", tr("Each change needs a rollout."));
+    //: %1: paths of services, such as /srv/prod-*.
+    add("services",
+        tr("Only the instances in %1 count for rollouts and reverts.")
+            .arg(QString::fromUtf8(policy.services.join(", "))));
     add("approvals", tr("Each change needs %Ln approval(s).", nullptr, policy.approvals));
     //: %1: names of tokens or people.
     add("approvers", tr("Only %1 may approve.").arg(clientsText(policy.approvers)));

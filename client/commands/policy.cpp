@@ -40,7 +40,7 @@ Option policyNameArgument(std::string &name, bool acceptsApplication = false)
 void printPolicies(const ConfigValue &policies)
 {
     std::vector<std::vector<std::string>> rows{
-        {"NAME", "COVERS", "APPROVALS", "MIN BAKE", "METRIC", "FLOOR", "RESTART BUDGET"}};
+        {"NAME", "COVERS", "APPROVALS", "MIN BAKE", "METRIC", "FLOOR", "RESTART BUDGET", "SERVICES"}};
     for (const ConfigValue &policy : policies.children) {
         const ConfigValue *metric = policy.find("metric");
         const std::string name = metric && metric->find("name") ? metric->at("name").text : "metric";
@@ -49,7 +49,8 @@ void printPolicies(const ConfigValue &policies)
                         policy.find("min_bake") ? policy.at("min_bake").text + 's' : "-",
                         metric ? name + ", limit " + metric->at("limit").text : "-",
                         policy.find("floor") ? policy.at("floor").text : "-",
-                        policy.find("restart_budget") ? policy.at("restart_budget").text : "-"});
+                        policy.find("restart_budget") ? policy.at("restart_budget").text : "-",
+                        policy.find("services") ? listOf(elementTexts(policy.at("services")), 3) : "-"});
     }
     const auto endsWithoutRule = [](const auto &row) { return row.back() == "-"; };
     while (rows.front().back() != "METRIC" && std::all_of(rows.begin() + 1, rows.end(), endsWithoutRule))
@@ -163,6 +164,10 @@ std::vector<Option> policyOptions(PolicyArguments &arguments)
          .help = "An application, a service, or a prefix such as\n'/app/prod-*' or '/srv/prod-*'",
          .completion = {Completion::Kind::Paths, {"/app/*", "/srv/*"}},
          .refusesEmptyValue = true},
+        {"--services PATH",
+         &arguments.services,
+         "The services that count for rollouts and reverts,\nsuch as '/srv/prod-*'. Repeat it to name all of them",
+         {Completion::Kind::Paths, {"/srv/*"}}},
         {"--floor N%", &arguments.floor,
          "For services: if fewer hosts are alive, those that\nhave just expired stay listed"},
         share("--restart-budget N|N%", arguments.restartBudget,
@@ -267,6 +272,7 @@ Command makePolicySetCommand(CommonOptions &common)
         {"Require a rollout and one approval", "nesoi policy set prod --covers \"/app/prod-*\" --approvals 1"},
         {"Set the rules for production",
          "nesoi policy set prod --preset production --covers \"/app/prod-*\" --emergency-by alice"},
+        {"Let only production decide about changes", "nesoi policy set prod --services \"/srv/prod-*\""},
         {"Add two rules, and keep the others", "nesoi policy set prod --min-bake 5m --emergency-by oncall"},
         {"Keep services listed if most hosts expire", "nesoi policy set keep --covers \"/srv/prod-*\" --floor 50%"},
         {"Let instances take turns for each change",

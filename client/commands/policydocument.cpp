@@ -24,15 +24,15 @@ void changeField(ConfigValue &object, const char *key, const std::optional<std::
         object.set(key, parse(*text));
 }
 
-void changeClients(ConfigValue &policy, const char *key, std::vector<std::string> clients)
+void changeList(ConfigValue &policy, const char *key, std::vector<std::string> entries)
 {
-    if (clients.empty())
+    if (entries.empty())
         return;
-    std::erase(clients, "");
-    if (clients.empty())
+    std::erase(entries, "");
+    if (entries.empty())
         policy.remove(key);
     else
-        policy.set(key, jsonArray(clients));
+        policy.set(key, jsonArray(entries));
 }
 
 /// Returns "/srv/prod-*" for "/app/prod-*", and an empty text for a path without applications.
@@ -63,8 +63,9 @@ Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArgument
     changeField(policy, "wave_steps", arguments.waves == "" ? arguments.waves : arguments.waveSteps, jsonString);
     if (arguments.forbidsUntested || arguments.allowsUntested)
         changeField(policy, "forbid_untested", arguments.forbidsUntested ? "true" : "", parseResponse);
-    changeClients(policy, "approvers", arguments.approvers);
-    changeClients(policy, "emergency", arguments.emergencyClients);
+    changeList(policy, "services", arguments.services);
+    changeList(policy, "approvers", arguments.approvers);
+    changeList(policy, "emergency", arguments.emergencyClients);
     if (arguments.revertsAutomatically || arguments.endsAutomaticReverts)
         changeField(policy, "auto_revert", arguments.revertsAutomatically ? "true" : "", parseResponse);
 

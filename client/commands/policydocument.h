@@ -29,6 +29,7 @@ struct PolicyArguments {
     bool allowsUntested = false;
     bool revertsAutomatically = false;
     bool endsAutomaticReverts = false;
+    std::vector<std::string> services;
     std::vector<std::string> approvers;
     std::vector<std::string> emergencyClients;
     // The options that only set a field, by its name:

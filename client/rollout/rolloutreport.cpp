@@ -219,13 +219,13 @@ std::string RolloutReport::healthOf(const Recovery &recovery) const
 std::string RolloutReport::endLine(const Recovery &recovery) const
 {
     using enum RolloutState;
-    const auto isAlive = [](const RolloutHost &skipped) {
+    const auto counts = [](const RolloutHost &skipped) {
         return skipped.cause != HostCause::Dead && skipped.cause != HostCause::Stopped
-            && skipped.cause != HostCause::CutOff;
+            && skipped.cause != HostCause::CutOff && !skipped.cause.isOfOutsider();
     };
     const auto isReached = [this](const std::string &host) { return m_state.reached.contains(host); };
     const std::vector<std::string> hosts = m_state.remainingHosts();
-    const auto instances = std::ssize(hosts) + std::ranges::count_if(m_state.skipped, isAlive);
+    const auto instances = std::ssize(hosts) + std::ranges::count_if(m_state.skipped, counts);
     const auto others = instances - std::ranges::count_if(hosts, isReached);
     const std::string ofAll = " of " + std::to_string(instances) + " instances ";
     const std::string share = ' ' + std::to_string(others) + ofAll;

@@ -22,7 +22,7 @@ namespace nesoi
 ///     Knows keep-alives, and tokens with `trust`, `quota` or previous secrets.
 ///  3. Keeps the floors of services. Knows health reports, acknowledgements and sites.
 ///  4. Knows the states of instances in health reports, and declared voters.
-///  5. Orders the turns of a service by TurnOrder::LongestWait.
+///  5. Counts only the `services` of a policy in rollouts and reverts. Orders turns by TurnOrder::LongestWait.
 constexpr int currentLevel = 5;
 constexpr int keepAliveLevel = 2;
 constexpr int identityLevel = 2;

@@ -219,6 +219,19 @@ std::vector<Instance> instancesOf(const Store &store, const IsHostAlive &isAlive
     return instances;
 }
 
+std::set<ResourcePath> servicesUsing(const Store &store, const ResourcePath &application)
+{
+    const IsHostAlive isNeverAlive = [](const ResourcePath &) { return false; }; // So a refused token shows at once.
+    std::set<ResourcePath> services;
+    for (const ResourcePath &host : findHostPaths(store, application, {})) {
+        auto instance = services.contains(host.collection()) ? std::nullopt : instanceAt(store, isNeverAlive, host);
+        if (instance && readUseOfApplication(store, application, nullptr, *instance)
+            && (instance->isTrusted || instance->tokenRefusal))
+            services.insert(host.collection());
+    }
+    return services;
+}
+
 qint64 endOfHealthReport(const Record &report)
 {
     return report.time.toMicroseconds() + ttlOfHealthReport(report.body());

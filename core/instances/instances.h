@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace nesoi
@@ -60,6 +61,9 @@ struct InstanceQuery {
 /// Returns the instances of an application, a service, all Services or one host, ordered by service and name.
 [[nodiscard]] std::vector<Instance> instancesOf(const Store &store, const IsHostAlive &isAlive,
                                                 const ResourcePath &subject, const InstanceQuery &query = {});
+/// Returns the services with an instance of the application, in any state, whose token may read it or is refused. It
+/// usually parses one host of each.
+[[nodiscard]] std::set<ResourcePath> servicesUsing(const Store &store, const ResourcePath &application);
 /// Returns nothing if there is neither a host nor a report that counts.
 [[nodiscard]] std::optional<Instance> instanceAt(const Store &store, const IsHostAlive &isAlive,
                                                  const ResourcePath &host, qint64 now = 0);

@@ -17,16 +17,6 @@ namespace nesoi
 namespace
 {
 
-bool isInCoveredService(const Store &store, const ResourcePath &host)
-{
-    return bool(store.policyOf(host.collection()));
-}
-
-bool countsForRevert(const Store &store, const RefusalRule &rule, const ResourcePath &host)
-{
-    return !rule.needsPolicy || isInCoveredService(store, host);
-}
-
 bool blamesVersion(const RefusalRule &rule, const ReportedVersions &versions, const Record &application)
 {
     const bool needsSecondTrial = versions.turnFor(application) >= TurnState::Suspected;
@@ -35,15 +25,11 @@ bool blamesVersion(const RefusalRule &rule, const ReportedVersions &versions, co
 
 RefusalRule findRefusalRule(const Store &store, const Record &application, const std::vector<Instance> &instances)
 {
-    RefusalRule rule;
-    // These need not be alive, or other services would decide whenever production restarts or is cut off.
-    rule.needsPolicy = std::ranges::any_of(instances, [&](const Instance &instance) {
-        return (instance.isTrusted || instance.tokenRefusal) && isInCoveredService(store, instance.path);
-    });
+    RefusalRule rule{CountingServices(store, application.path(), CountingServices::Purpose::Reverts)};
     const auto isReported = [&](TurnState state) {
         return std::ranges::any_of(instances, [&](const Instance &instance) {
             return instance.runs() && instance.versions.turnFor(application) == state
-                && countsForRevert(store, rule, instance.path);
+                && rule.counting.includesHost(instance.path);
         });
     };
     rule.isBlamed = isReported(TurnState::Blamed) && !isReported(TurnState::Cleared);
@@ -72,7 +58,7 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
     tally.rule = findRefusalRule(store, application, all);
     for (const Instance &instance : all) {
         const ReportedVersions &versions = instance.versions;
-        if (!instance.isTrusted || !countsForRevert(store, tally.rule, instance.path))
+        if (!instance.isTrusted || !tally.rule.counting.includesHost(instance.path))
             continue;
         const bool isInterrupted = instance.report && isInterruptedInstance(instance.report->body());
         if ((instance.state == InstanceState::Restarting || isInterrupted)
@@ -101,7 +87,7 @@ std::vector<ResourcePath> RefusalTally::findCompanions(const Store &store, const
         const auto [entry, isNew] = rules.try_emplace(other.path());
         if (isNew)
             entry->second = findRefusalRule(store, other, instancesOf(store, isAlive, other.path()));
-        return countsForRevert(store, entry->second, host.path()) && blamesVersion(entry->second, versions, other);
+        return entry->second.counting.includesHost(host.path()) && blamesVersion(entry->second, versions, other);
     };
     std::map<ResourcePath, qint64> votes;
     for (const RecordPointer &host : returned) {
@@ -122,9 +108,10 @@ std::vector<ResourcePath> RefusalTally::findCompanions(const Store &store, const
 bool RefusalTally::awaitsRestarts(const Store &store, const Record &application, qint64 now) const
 {
     // Compat(0.4.0): Its instances leave only a tombstone while they restart, which does not name their applications.
-    const auto isCovered = [&](const RecordPointer &deleted) { return isInCoveredService(store, deleted->path()); };
-    if (!rule.needsPolicy && now < application.time.toMicroseconds() + Rollout::defaultTimeout
-        && std::ranges::any_of(guessRestarts(store, application.time), isCovered))
+    const auto wouldDecide
+        = [this](const RecordPointer &deleted) { return rule.counting.isOutrankedBy(deleted->path().collection()); };
+    if (now < application.time.toMicroseconds() + Rollout::defaultTimeout
+        && std::ranges::any_of(guessRestarts(store, application.time), wouldDecide))
         return true;
     const qint64 known = std::ranges::count_if(restarts, [&](const Restart &restart) {
         return restart.since > application.time.toMicroseconds() && std::abs(now - restart.since) < restart.timeout;

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "instances/countingservices.h"
 #include "instances/hostreport.h"
 
 #include <map>
@@ -16,7 +17,7 @@ namespace nesoi
 struct RefusalRule {
     using Cache = std::map<ResourcePath, RefusalRule>; ///< By application.
 
-    bool needsPolicy = false; ///< Only the instances of services that a policy covers count.
+    CountingServices counting{};
     bool isBlamed = false; ///< A second trial has failed, and none has succeeded.
 };
 

@@ -20,6 +20,7 @@ namespace
 
 constexpr int maxPolicyDepth = 4;
 constexpr size_t maxNamedClients = 100;
+constexpr size_t maxNamedServices = 100;
 constexpr double maxMinBake = 7 * 24 * 3600;
 
 Problem badPolicyMember(const JsonMember &member, const QByteArray &expected)
@@ -59,6 +60,22 @@ ParseProblem parseCovers(const JsonMember &member, Policy &policy)
         return badPolicyMember(member,
                                R"(an application such as "/app/shop", a service, or a prefix such as "/app/prod-*")");
     policy.covers = member.string;
+    return std::nullopt;
+}
+
+ParseProblem parsePolicyServices(const JsonMember &member, Policy &policy)
+{
+    const auto namesServices = [](const ConfigValue &entry) {
+        return entry.text.starts_with("/srv/") && isCoverable(toByteArray(entry.text));
+    };
+    const ConfigValue value = parseJsonOrNull(asStd(member.text));
+    if (value.type != ConfigValue::Type::Array || value.children.empty() || value.children.size() > maxNamedServices
+        || !std::ranges::all_of(value.children, namesServices))
+        return badPolicyMember(
+            member, R"(a list of 1 to 100 services or prefixes, such as ["/srv/shop", "/srv/prod-*"], or be left out)");
+    for (const std::string &pattern : elementTexts(value))
+        policy.services.append(toByteArray(pattern));
+    std::ranges::sort(policy.services);
     return std::nullopt;
 }
 
@@ -198,6 +215,18 @@ RuleLoss findLossOfCover(const Policy &before, const Policy &after)
     return lossIf(after.covers.isEmpty() && !before.coversServices(), "every writer may change it without a rollout");
 }
 
+/// A service that is added can decide about the others, and one that is removed gets changes untested.
+RuleLoss findLossOfServices(const Policy &before, const Policy &after)
+{
+    if (before.services.isEmpty() || before.services == after.services)
+        return std::nullopt;
+    if (after.covers.isEmpty())
+        return QByteArray();
+    if (after.services.isEmpty())
+        return "other services than " + firstFewOf(before.services) + " can decide about rollouts and reverts";
+    return "the services that count change from " + firstFewOf(before.services) + " to " + firstFewOf(after.services);
+}
+
 /// It also compares their steps.
 RuleLoss findLossOfWaves(const Policy &before, const Policy &after)
 {
@@ -279,6 +308,7 @@ std::span<const PolicyField> policyFields()
     static const std::vector<PolicyField> fields{
         {"name", parsePolicyName, All, 0, neverWeaker},
         {"covers", parseCovers, All, 0, findLossOfCover},
+        {"services", parsePolicyServices, Applications, 5, findLossOfServices},
         {"approvals", parseApprovals, Applications, 0, weakerIfLower(&Policy::approvals, "approvals fall", "")},
         {"min_bake", parseMinBake, Applications, 0,
          weakerIfLower(&Policy::minBake, "the minimum bake time falls", " s", 1e6)},
@@ -323,6 +353,11 @@ std::optional<Policy> Policy::parse(QByteArrayView text)
             field->parse(member, policy);
     }
     return policy.covers.isEmpty() ? std::nullopt : std::optional(policy);
+}
+
+bool matchesPolicyPattern(QByteArrayView pattern, const ResourcePath &path)
+{
+    return pattern.endsWith('*') ? path.text().startsWith(pattern.chopped(1)) : pattern == QByteArrayView(path.text());
 }
 
 QByteArrayList clientsBeyond(QByteArrayList clients, const QByteArrayList &list)

@@ -24,6 +24,7 @@ struct Policy {
 
     QByteArray name{};
     QByteArray covers{}; ///< The path of an application or a service, or the beginning of such paths and a "*".
+    QByteArrayList services{}; ///< Paths or prefixes like `covers`, sorted. See CountingServices.
     int approvals = 0;
     qint64 minBake = 0; ///< In microseconds.
     std::optional<InstanceShare> maxFirstStep{};
@@ -63,6 +64,9 @@ struct PolicyField {
 
 [[nodiscard]] std::span<const PolicyField> policyFields();
 [[nodiscard]] const PolicyField *findPolicyField(QByteArrayView name); ///< Returns null for an unknown name.
+
+/// pattern: Policy::covers, or one of Policy::services.
+[[nodiscard]] bool matchesPolicyPattern(QByteArrayView pattern, const ResourcePath &path);
 
 /// Returns those of the clients that a list does not name.
 [[nodiscard]] QByteArrayList clientsBeyond(QByteArrayList clients, const QByteArrayList &list);

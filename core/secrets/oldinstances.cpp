@@ -6,6 +6,7 @@
 #include "common/api/instances/hostattributes.h"
 #include "common/files/formats/format.h"
 #include "common/text/names.h"
+#include "instances/countingservices.h"
 #include "instances/instances.h"
 #include "resource/somenames.h"
 #include "secrets/pins.h"
@@ -34,10 +35,11 @@ std::optional<Problem> checkInstancesWithout(const char *attribute, const Secret
     };
     const bool isForAll = hasSecret(document->at("config"));
     const auto patchHasSecret = [&](const std::string &name) { return hasSecret(document->at("for").at(name)); };
+    const CountingServices counting(store, application.path, CountingServices::Purpose::Rollouts);
     SomeNames<10> found;
     for (const Instance &instance : instances) {
         const ResourcePath &path = instance.path;
-        if (instance.runs() && !instance.isOutOfService
+        if (instance.runs() && !instance.isOutOfService && counting.includesHost(path)
             && (isForAll || std::ranges::any_of(patchNames(instance.use->labels, asStd(path.name())), patchHasSecret)))
             found.add(path.text());
     }

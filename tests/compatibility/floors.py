@@ -39,6 +39,19 @@ class Floors(ReleaseTest):
             self.restart(self.present, second)
             eventually("the budget is accepted", lambda: first.ask("PUT", "/policies/keep", budget).status == 201)
 
+    @for_each_release(lambda release: release.level == 4)
+    def test_the_services_of_a_policy_need_all_nodes_and_its_client_keeps_them(self, release: Build):
+        policy = {"name": "prod", "covers": "/app/prod-*", "services": ["/srv/prod-*"]}
+        with self.cluster(release, 2) as cluster:
+            first, second = cluster.nodes
+            self.restart(self.present, first)
+            cluster.await_meeting()
+            self.assertIn(b"old-member", first.ask("PUT", "/policies/prod", policy).body)
+            self.restart(self.present, second)
+            eventually("the policy is accepted", lambda: first.ask("PUT", "/policies/prod", policy).status == 201)
+            self.nesoi(release, first, "policy", "set", "prod", "--auto-revert")
+            self.assertLessEqual((policy | {"auto_revert": True}).items(), get_json(first, "/policies/prod").items())
+
     @for_each_release(lambda release: release.level >= 1)
     def test_its_client_lists_a_held_master_and_replaces_it(self, release: Build):
         def instance(name):

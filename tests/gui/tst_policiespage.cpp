@@ -109,12 +109,14 @@ void PoliciesPageTest::saysWhatIsLostAndAppliesThePreset()
     QVERIFY(click(*dialog, u"preset"_s));
     QTRY_VERIFY(!showsText(*dialog, u"loses"_s));
     dialog->findChild<QCheckBox *>(u"forbid_untested"_s)->click();
+    fill(*dialog, "services", "/srv/prod-*, /srv/orders");
     fill(*dialog, "waves", "eu,us");
     QVERIFY(click(*dialog, u"create"_s));
     QTRY_VERIFY(!page.findChild<CreateDialog *>());
     const Policy stored = *Policy::parse(f.read("/policies/orders").body);
     QVERIFY(stored.approvals == 1 && stored.minBake == 300'000'000 && stored.autoRevert);
     QVERIFY(stored.forbidsUntested && stored.waves == "eu,us");
+    QCOMPARE(stored.services, QByteArrayList({"/srv/orders", "/srv/prod-*"}));
 
     page.create(u"/srv/prod-*"_s);
     dialog = openDialog<CreateDialog>(page);
@@ -138,6 +140,7 @@ void PoliciesPageTest::findsTheSameLossesAsTheNode()
     QVERIFY(f.start());
     const QList<QByteArrayList> rules{
         // With a strict value and a weak one
+        {"services", R"(["/srv/prod-*"])", R"(["/srv/*"])"},
         {"approvals", "2", "1"},
         {"approvers", R"(["sso/ann"])", R"(["sso"])"},
         {"emergency", R"(["ann"])", R"(["ann", "bob"])"},

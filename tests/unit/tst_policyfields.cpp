@@ -26,6 +26,7 @@ struct Sample {
 std::map<QByteArray, Sample> samples()
 {
     return {
+        {"services", {"[\"/srv/a*\"]", "null", "other services than /srv/a* can decide about rollouts and reverts"}},
         {"approvals", {"2", "1", "approvals fall from 2 to 1"}},
         {"min_bake", {"60", "0.5", "the minimum bake time falls from 60 s to 0.5 s"}},
         {"max_first_step", {"1", "2", "the limit for the first step changes from 1 to 2"}},

@@ -42,6 +42,7 @@ QStringList skippedHostTexts(const Rollout &rollout)
         {HostCause::Stopped, RolloutView::tr("Skipped because stopped: %1")},
         {HostCause::Maintenance, RolloutView::tr("Skipped because out of service: %1")},
         {HostCause::NoPermission, RolloutView::tr("Skipped because its token may not read the application: %1")},
+        {HostCause::OtherService, RolloutView::tr("Skipped because the policy does not name its service: %1")},
         {HostCause::OldClient, RolloutView::tr("Skipped because nesoi is too old: %1")},
         {HostCause::NoReload, RolloutView::tr("Skipped because it does not reload: %1")}};
     std::map<std::string, QStringList> namesByCause;

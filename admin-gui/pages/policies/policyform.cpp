@@ -37,6 +37,9 @@ PolicyForm::PolicyForm(JsonEditor &json)
         {"restart_budget", Type::Number, QT_TR_NOOP("Restart budget"),
          QT_TR_NOOP("How many instances of a service may restart or reload for a new version at once: a number, or a "
                     "percentage such as 25%. The others wait for their turn.")},
+        {"services", Type::List, QT_TR_NOOP("Services that count for rollouts and reverts"),
+         QT_TR_NOOP(
+             "Paths or prefixes, such as “/srv/shop, /srv/prod-*”. Other services get a change at its promotion.")},
         {"approvals", Type::Number, QT_TR_NOOP("Approvals that a change needs")},
         {"approvers", Type::List, QT_TR_NOOP("Who may approve"),
          QT_TR_NOOP(

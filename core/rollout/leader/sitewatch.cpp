@@ -4,6 +4,7 @@
 #include "rollout/leader/sitewatch.h"
 
 #include "common/files/formats/format.h"
+#include "instances/countingservices.h"
 #include "instances/instances.h"
 #include "rollout/records/recordmembers.h"
 
@@ -115,6 +116,7 @@ SiteWatch::Verdict SiteWatch::update(const Store &store, const IsHostAlive &isAl
 void SiteWatch::findNewcomers(const Store &store, const IsHostAlive &isAlive)
 {
     std::unordered_set<const Site *> found;
+    const CountingServices counting(store, m_application, CountingServices::Purpose::Rollouts);
     const auto isInLostSite = [&](const Record &host) {
         const ConfigValue labels = parseJsonOrNull(asStd(nestedValueIn(host.body(), "labels")));
         const Site *site = find(m_labels.siteOf(elementTexts(labels)).label);
@@ -122,7 +124,8 @@ void SiteWatch::findNewcomers(const Store &store, const IsHostAlive &isAlive)
     };
     for (const Instance &instance : instancesOf(store, isAlive, m_application, {.filter = isInLostSite})) {
         const std::string label = instance.siteAmong(m_labels);
-        if (const Site *site = find(label); site && instance.runs() && found.insert(site).second)
+        if (const Site *site = find(label);
+            site && instance.runs() && counting.includesHost(instance.path) && found.insert(site).second)
             m_bystanders.push_back({.path = instance.path, .site = label, .isSkipped = true});
     }
 }

@@ -4,6 +4,7 @@
 #include "rollout/requests/policyrules.h"
 
 #include "common/files/formats/configfile.h"
+#include "instances/countingservices.h"
 #include "instances/instances.h"
 #include "instances/watchedhost.h"
 #include "resource/application.h"
@@ -220,7 +221,10 @@ PolicyPointer policyOfUntestedCreation(const Store &store, const IsHostAlive &is
     const PolicyPointer policy = path.kind() == ResourceKind::Application ? store.policyOf(path) : nullptr;
     if (!policy || store.holds(path))
         return nullptr;
-    const auto getsIt = [](const Instance &instance) { return instance.isAlive() && instance.isTrusted; };
+    const CountingServices counting(store, path, CountingServices::Purpose::Rollouts);
+    const auto getsIt = [&counting](const Instance &instance) {
+        return instance.isAlive() && instance.isTrusted && counting.includesHost(instance.path);
+    };
     return std::ranges::any_of(instancesOf(store, isAlive, path), getsIt) ? policy : nullptr;
 }
 
@@ -259,12 +263,11 @@ std::optional<Problem> adaptToPolicy(const Policy &policy, const RolloutOptions:
 
 bool hasRestartLimit(const Store &store, const ResourcePath &application)
 {
-    const auto hasBudget = [&](const RecordPointer &host) {
-        return restartBudgetOf(store, host->path().collection()) && HostReport::parse(*host, application);
-    };
+    const CountingServices counting(store, application, CountingServices::Purpose::Rollouts);
+    const auto hasBudget
+        = [&](const ResourcePath &service) { return counting.includes(service) && restartBudgetOf(store, service); };
     const PolicyPointer policy = store.policyOf(application);
-    return (policy && policy->maxUnavailable)
-        || std::ranges::any_of(store.recordsMentioning(application, ResourceKind::Host), hasBudget);
+    return (policy && policy->maxUnavailable) || std::ranges::any_of(servicesUsing(store, application), hasBudget);
 }
 
 } // namespace nesoi

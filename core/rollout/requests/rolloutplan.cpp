@@ -4,6 +4,7 @@
 #include "rollout/requests/rolloutplan.h"
 
 #include "common/api/rollouts/rolloutrisks.h"
+#include "instances/countingservices.h"
 #include "instances/instances.h"
 #include "resource/policy.h"
 #include "resource/somenames.h"
@@ -78,8 +79,9 @@ std::optional<Problem> keepPatchedHosts(PatchedChange &change, std::vector<Plann
 Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive, const Record &base,
                                          const Document &candidate, const RolloutOptions &options)
 {
-    constexpr size_t maxWithoutPermission = 100; // Any token can add such hosts. They must not fill the record.
-    size_t withoutPermission = 0;
+    constexpr size_t maxOutsiders = 100; // Any token can add such hosts. They must not fill the record.
+    std::map<HostCause::Kind, std::vector<RolloutHost>> outsiders;
+    const CountingServices counting(store, candidate.path, CountingServices::Purpose::Rollouts);
     PatchedChange change(base.body(), candidate.text);
     const bool isRetry = options.retries && hasContentOf(base, candidate); // It changes the hosts that lack the base.
     std::vector<PlannedHost> hosts;
@@ -90,9 +92,10 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
         if (!instance.host || !report)
             continue;
         const ResourcePath &path = instance.path;
-        if (!instance.isTrusted) {
-            if (++withoutPermission <= maxWithoutPermission)
-                plan.skipped.push_back({path.text().toStdString(), HostCause::NoPermission});
+        if (!instance.isTrusted || !counting.includesHost(path)) {
+            const auto cause = instance.isTrusted ? HostCause::OtherService : HostCause::NoPermission;
+            if (outsiders[cause].size() < maxOutsiders)
+                outsiders[cause].push_back({path.text().toStdString(), cause});
             continue;
         }
         const WaveLabels::Site site = planner.addInstance(path, *report, instance.isAlive());
@@ -114,6 +117,8 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
              .isMaster = isMaster(instance.host->body()),
              .startTimeout = instance.startTimeout()});
     }
+    for (const auto &[cause, skipped] : outsiders) // They come last, because a refusal names only the first few.
+        plan.skipped.insert(plan.skipped.end(), skipped.begin(), skipped.end());
     const PolicyPointer policy = store.policyOf(candidate.path);
     if (hosts.empty())
         return noInstances("of " + candidate.path.text(), plan.skipped, policy.get());
@@ -144,9 +149,11 @@ std::vector<std::string> findLastInstances(const Store &store, const IsHostAlive
         if (auto &hosts = services[host->path().collection()]; hosts.size() < 2 && serves(host))
             hosts.push_back(host);
     }
+    const CountingServices counting(store, application, CountingServices::Purpose::Rollouts);
     std::vector<std::string> last;
     for (const auto &[service, hosts] : services) {
-        if (hosts.size() == 1 && (store.policyOf(service) || store.policyOf(application))
+        if (hosts.size() == 1 && (store.policyOf(service) || store.policyOf(application)) && counting.includes(service)
+            && WriterCheck().passes(store, *hosts.front(), hosts.front()->path(), application)
             && HostReport::parse(*hosts.front(), application)
             && std::ranges::count_if(store.members(service, {}).records, serves) == 1)
             last.emplace_back(asStd(hosts.front()->pathText()));

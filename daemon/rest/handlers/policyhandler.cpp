@@ -3,12 +3,14 @@
 
 #include "common/api/instances/hostattributes.h"
 #include "common/text/names.h"
+#include "instances/countingservices.h"
 #include "resource/policy.h"
 #include "rest/handlers/handlers.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace nesoi
@@ -85,8 +87,12 @@ std::optional<Response> putPolicy(const ApiCall &call)
 {
     auto document = parseBody(call.node, *call.resource, call.request.body, documentLimits(call.node));
     auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
-    if (const auto policy = write ? Policy::parse(write->request.document.text) : std::nullopt)
-        write->request.warnings = warnOfPolicy(call.node, *policy);
+    if (const auto policy = write ? Policy::parse(write->request.document.text) : std::nullopt) {
+        WriteRequest &request = write->request;
+        request.warnings = warnOfPolicy(call.node, *policy);
+        std::ranges::move(warnOfCountingServices(call.node.store, request.document),
+                          std::back_inserter(request.warnings));
+    }
     return submitWrite(std::move(write), call.request.isAlone);
 }
 

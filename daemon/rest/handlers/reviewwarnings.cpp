@@ -4,6 +4,7 @@
 #include "rest/handlers/reviewwarnings.h"
 
 #include "common/text/names.h"
+#include "instances/countingservices.h"
 #include "instances/instances.h"
 #include "rollout/requests/reviews.h"
 #include "rollout/requests/rolloutplan.h"
@@ -34,9 +35,10 @@ ApiWarnings warnOfDisabledHosts(const Store &store, const IsHostAlive &isAlive, 
     const auto isDisabled = [&store](const Record &host) {
         return host.pathKind() == ResourceKind::Host && store.maintenanceOf(host.path());
     };
+    const CountingServices counting(store, proposal.path().subject(), CountingServices::Purpose::Rollouts);
     std::vector<std::string> hosts;
     for (const Instance &instance : instancesOf(store, isAlive, proposal.path().subject(), {.filter = isDisabled})) {
-        if (instance.runs())
+        if (instance.runs() && counting.includesHost(instance.path))
             hosts.push_back(instance.path.text().toStdString());
     }
     if (hosts.empty())

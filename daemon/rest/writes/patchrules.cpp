@@ -11,6 +11,7 @@
 #include "common/values/memberindex.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "instances/countingservices.h"
 #include "instances/oldclients.h"
 #include "resource/application.h"
 #include "resource/somenames.h"
@@ -32,10 +33,11 @@ QByteArray oldInstancesWith(const NodeContext &node, const ResourcePath &applica
     if (names.empty())
         return {};
     const auto isPatch = [&names](const std::string &name) { return names.contains(name); };
+    const CountingServices counting(node.store, application, CountingServices::Purpose::Rollouts);
     SomeNames<10> found;
     const IsHostAlive isAlive = std::bind_front(&Liveness::isAlive, &node.liveness);
     for (const Instance &instance : instancesOf(node.store, isAlive, application, {.filter = isTooOld})) {
-        if (instance.runs() && !instance.isOutOfService
+        if (instance.runs() && !instance.isOutOfService && counting.includesHost(instance.path)
             && std::ranges::any_of(patchNamesOfOldInstance(*instance.host, application), isPatch))
             found.add(instance.path.text());
     }

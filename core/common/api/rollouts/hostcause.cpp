@@ -45,6 +45,8 @@ constexpr auto hostCauses = [] {
         {Maintenance, Skipped, "maintenance", "is out of service", "out of service"},
         {NoPermission, Skipped, "no-permission", "was registered with a token that may not read the application",
          "its token may not read the application"},
+        {OtherService, Skipped, "other-service", "is in a service that the policy does not name",
+         "the policy does not name the service, which gets the change at the promotion"},
         {NoReload, Skipped, "no-reload", "does not reload its configuration",
          "the program does not reload its configuration"},
         {OldClient, Skipped, "old-client", "has an older nesoi", "nesoi is too old for rollouts"},

@@ -41,6 +41,7 @@ public:
         Stopped,
         Maintenance,
         NoPermission,
+        OtherService, ///< It is not among the `services` of the policy.
         NoReload,
         OldClient, ///< Compat(0.1.0): Its `nesoi run` tries no candidates.
     };
@@ -62,6 +63,8 @@ public:
     [[nodiscard]] const Row &row() const { return *m_row; }
     [[nodiscard]] const std::string &name() const { return m_name; }
     [[nodiscard]] bool isOfChange() const { return m_row->group == Group::FailedChange; }
+    /// Returns whether such a host does not count as an instance in a rollout.
+    [[nodiscard]] bool isOfOutsider() const { return m_row->kind == NoPermission || m_row->kind == OtherService; }
     /// Returns whether a program that only starts slowly can fail with this cause.
     [[nodiscard]] bool mayBeSlowStart() const
     {

@@ -40,7 +40,11 @@ std::vector<OptionRisk> findOptionRisks(const std::vector<ConfigValue> &options)
 ApiWarnings warnOfPlan(const RolloutRecord &rollout)
 {
     const std::set<std::string> services = rollout.services();
-    std::set<std::string> skipped = services;
+    std::set<std::string> skipped;
+    for (const RolloutHost &host : rollout.skipped) {
+        if (!host.cause.isOfOutsider())
+            skipped.insert(host.path.substr(0, host.path.rfind('/')));
+    }
     for (const std::vector<std::string> &hosts : rollout.steps) {
         for (const std::string &host : hosts)
             skipped.erase(host.substr(0, host.rfind('/')));
