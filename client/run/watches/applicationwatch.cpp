@@ -109,18 +109,26 @@ void ApplicationWatch::receiveStored(const HttpResponse &response)
     if (stored.reason != TurnReason::Budget || m_ledger.written())
         return receiveDocument(stored);
     m_postponed = std::move(stored);
-    m_turns->readStartVersion([this](const std::string &document) { receiveStartVersion(document); });
+    m_turns->readStartVersion([this](const StartVersion &start) { receiveStartVersion(start); });
 }
 
-void ApplicationWatch::receiveStartVersion(const std::string &document)
+void ApplicationWatch::receiveStartVersion(const StartVersion &start)
 {
     if (!m_postponed)
         return;
-    const std::string version = stringMember(parseResponse(document), "updated_at");
-    if (configurationFor(m_options.instance, document)
+    if (!start.problem.empty()) {
+        const std::string reason
+            = "may be held back, and the version of the other instances cannot be read: " + start.problem;
+        loadLocalCopy();
+        if (m_ledger.good())
+            return useLocalCopy(reason);
+        log("The program has no local copy, so it starts with the stored version. " + m_path + ' ' + reason);
+    }
+    const std::string &version = start.place.startVersion;
+    if (configurationFor(m_options.instance, start.document)
         && version < stringMember(parseResponse(m_postponed->document), "updated_at")) {
         log("The program starts with version " + version + " of " + m_path + ", because the stored one needs a turn.");
-        receiveDocument({document});
+        receiveDocument({start.document});
     } else {
         receiveDocument(*std::exchange(m_postponed, {}));
     }

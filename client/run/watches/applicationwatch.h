@@ -63,7 +63,7 @@ private:
     void receive(const HttpResponse &response);
     void receiveAbsence();
     void receiveStored(const HttpResponse &response);
-    void receiveStartVersion(const std::string &document);
+    void receiveStartVersion(const StartVersion &start);
     void receiveDocument(const Received &received);
     [[nodiscard]] SharedOffer withRecordedVersion(const SharedOffer &offer) const;
     [[nodiscard]] bool keepNewerVersion(const HttpResponse &older);

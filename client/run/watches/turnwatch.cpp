@@ -3,8 +3,8 @@
 
 #include "run/watches/turnwatch.h"
 
+#include "base/document.h"
 #include "base/output.h"
-#include "net/historypages.h"
 
 namespace nesoi::client
 {
@@ -45,7 +45,7 @@ TurnWatch::TurnWatch(EventLoop &loop, Nodes &nodes, std::string application, con
     , m_ledger(ledger)
     , m_changed(std::move(changed))
     , m_request(loop, nodes)
-    , m_startRequest(loop, nodes)
+    , m_startReader(loop, nodes, m_application, m_target + inService)
     , m_pause(loop, [this] { ask(); })
 {
 }
@@ -104,18 +104,11 @@ void TurnWatch::receive(const HttpResponse &response)
     m_changed();
 }
 
-void TurnWatch::readStartVersion(const std::function<void(const std::string &)> &done)
+void TurnWatch::readStartVersion(const StartVersionReader::Done &done)
 {
-    const auto get = [this, done](const std::string &target, HttpTransfer::Done next) {
-        target.empty() ? done({}) : m_startRequest.send(turnRequest(target), std::move(next));
-    };
-    get(m_target + inService, [this, get, done](const HttpResponse &place) {
-        m_startPlace = placeIn(place);
-        const std::string version = m_startPlace.startVersion;
-        get(historyTargetAt(m_application, version), [this, get, done, version](const HttpResponse &list) {
-            get(versionTargetIn(list, m_application, version),
-                [done](const HttpResponse &document) { done(document.status == 200 ? document.body : std::string()); });
-        });
+    m_startReader.read([this, done](const StartVersion &start) {
+        m_startPlace = start.place;
+        done(start);
     });
 }
 

@@ -5,6 +5,7 @@
 
 #include "net/nodes.h"
 #include "rules/controller.h"
+#include "run/watches/startversion.h"
 
 #include <functional>
 #include <string>
@@ -23,8 +24,8 @@ public:
               Ledger &ledger, std::function<void()> changed);
 
     void follow();
-    /// Reads the document that the other instances run. It is empty if the program is to start with the stored one.
-    void readStartVersion(const std::function<void(const std::string &document)> &done);
+    /// Reads the version that the other instances run.
+    void readStartVersion(const StartVersionReader::Done &done);
 
 private:
     void ask();
@@ -40,7 +41,7 @@ private:
     std::string m_awaitedVersion;
     TurnPlace m_startPlace;
     NodeRequest m_request;
-    NodeRequest m_startRequest;
+    StartVersionReader m_startReader;
     Timer m_pause;
 };
 
