@@ -81,6 +81,7 @@ private Q_SLOTS:
     void offersAReaderNoCreation();
     void aDeveloperProposesAndSeesTheRejection();
     void anUrgentRolloutInWavesReplacesAProposal();
+    void anEmergencySkipsTheTurnsOfAnUnprotectedApplication();
 };
 
 void ProtectedEditsTest::offersAReaderNoCreation()
@@ -159,6 +160,24 @@ void ProtectedEditsTest::anUrgentRolloutInWavesReplacesAProposal()
     QVERIFY(f.propose());
     const PlanReview second(f.window());
     QTRY_VERIFY(second.text().contains(u"Another rollout") && !second.canSend());
+}
+
+void ProtectedEditsTest::anEmergencySkipsTheTurnsOfAnUnprotectedApplication()
+{
+    Fixture f;
+    QVERIFY(f.begin(R"({"/app": "write", "/": "read"})", "olga"));
+    QVERIFY(f.write("/policies/prod", R"({"name": "prod", "covers": "/srv/shop", "restart_budget": 1})"));
+    QTRY_VERIFY(!button(f.window(), u"policyLock"_s));
+    QTRY_VERIFY(!f.console().catalog().hosts().rows().isEmpty());
+    f.editor().edit(f.editor().document().replace(": old", ": new").replace("\"old\"", "\"new\""));
+    QTRY_VERIFY(click(f.editor(), u"Save…"_s));
+    const PlanReview review(f.window());
+    QVERIFY(button(review.dialog(), u"emergency"_s) && !button(review.dialog(), u"urgent"_s));
+    review.child<QCheckBox>("emergency").click();
+    review.setReason(u"db3 is down"_s);
+    QTRY_VERIFY(review.canSend());
+    QVERIFY(review.send());
+    QVERIFY(f.read("/app/shop/history?limit=1").body.contains("restart-limit"));
 }
 
 QTEST_MAIN(ProtectedEditsTest)

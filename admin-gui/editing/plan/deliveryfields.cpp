@@ -36,7 +36,6 @@ DeliveryFields::DeliveryFields(const PlanDelivery &delivery, const ClusterStatus
     m_untested->setToolTip(tr("Stores the change if no instance can try it. Approvals are still required."));
     m_untested->setChecked(delivery.allowsUntested);
     m_urgent->setToolTip(tr("Needs no approval, but keeps the canary and the rollback."));
-    m_emergency->setToolTip(tr("Only for administrators, and for those that the policy names."));
     m_summary->setCheckable(true);
     m_summary->setFocusPolicy(Qt::StrongFocus);
     m_summary->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -64,7 +63,7 @@ void DeliveryFields::setItems(const Plan &plan, const QList<PlanItem> &items, bo
             continue;
         hasChoice |= PlanRollout::isPossible(plan, item) && !item.policy;
         mayBypass |= item.mayBypass;
-        mayHurry |= PlanRollout::isPossible(plan, item) && item.mayBypass && m_isUpgraded;
+        mayHurry |= PlanRollout::isPossible(plan, item) && item.policy && item.mayBypass && m_isUpgraded;
         rollsOut |= item.isRollout;
         mayBeUntested |= item.isRollout && (!item.policy || !item.policy->forbidsUntested);
         if (!item.isRollout || !item.policy)
@@ -80,6 +79,9 @@ void DeliveryFields::setItems(const Plan &plan, const QList<PlanItem> &items, bo
     m_untested->setVisible(mayBeUntested);
     m_urgent->setVisible(mayHurry);
     m_emergency->setVisible(mayBypass);
+    const bool isProtected = std::ranges::any_of(items, [](const PlanItem &item) { return bool(item.policy); });
+    m_emergency->setToolTip(isProtected ? tr("Only for administrators, and for those that the policy names.")
+                                        : QString());
     m_options->setLimits(limits, rollsOut);
     const bool hasProblem = !m_options->problem().isEmpty();
     const bool hasOptions = rollsOut && (mayHaveInstances || hasProblem || m_summary->isChecked());

@@ -59,7 +59,7 @@ struct PlanItem {
     QStringList fileWarnings{}; ///< About `text`. Those that the stored file does not have come first.
     std::optional<SendOutcome> outcome{}; ///< Of the last attempt to send it.
     std::shared_ptr<const Policy> policy{}; ///< That protects the application. Null: none.
-    bool mayBypass = false; ///< The policy allows the user emergencies and urgent rollouts.
+    bool mayBypass = false; ///< `policy` allows emergencies and urgent rollouts, or there is only a restart budget.
     Pending pending = Pending::Nothing; ///< Another change of the application that is in progress.
     /// Set if instances have refused the stored version: the time of the one that works, or 0 if that is unknown.
     std::optional<qint64> workingVersion{};

@@ -4,6 +4,7 @@
 #include "editing/plan/planrun.h"
 
 #include "client/catalog/catalog.h"
+#include "client/catalog/policywatch.h"
 #include "client/catalog/statuswatch.h"
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
@@ -34,6 +35,25 @@ std::optional<Problem> findSchemaViolation(const ResourcePath &path, const QByte
     SchemaBudget budget;
     const auto problem = compiled && document ? findViolations(*compiled, path, document->text, budget) : std::nullopt;
     return problem && problem->is("schema-violation") ? problem : std::nullopt;
+}
+
+/// Returns the names of the applications that have live instances under a restart budget.
+QSet<QByteArray> applicationsWithTurns(const Catalog &catalog, const PolicyWatch &policies)
+{
+    QSet<QByteArray> names;
+    if (!policies.policies() || policies.policies()->isEmpty())
+        return names;
+    QByteArray service;
+    const Policy *policy = nullptr;
+    for (const HostRow &host : catalog.hosts().rows()) {
+        if (std::exchange(service, host.service) != host.service)
+            policy = policies.find("/srv/" + service);
+        if (!host.isAlive || !policy || !policy->restartBudget)
+            continue;
+        for (const ApplicationUse &use : host.uses)
+            names.insert(use.application);
+    }
+    return names;
 }
 
 bool isAllLeftOut(const ChangeSet &set)
@@ -170,6 +190,11 @@ bool PlanRun::mayHavePolicy(const PlanItem &item) const
 /// A batch cannot read policies, so a plan with many applications first asks whether there is any.
 void PlanRun::readPolicies()
 {
+    const QSet<QByteArray> budgeted = applicationsWithTurns(m_catalog, PolicyWatch::of(m_client));
+    for (const qsizetype index : std::as_const(m_selected)) {
+        PlanItem &item = m_items[index];
+        item.mayBypass = PlanRollout::isPossible(m_plan, item) && budgeted.contains(item.path.name().toByteArray());
+    }
     const auto finish = [this] { runSteps(&PlanRun::finishItem, [this] { Q_EMIT finished(); }); };
     if (std::ranges::count_if(m_items, [this](const PlanItem &item) { return mayHavePolicy(item); }) <= 1)
         return runSteps(&PlanRun::readPolicy, finish);
@@ -189,9 +214,10 @@ void PlanRun::readPolicy(qsizetype index)
     m_queue->add({.path = item.path.text() + "/policy"}, [this, index, &item](const ApiResponse &response) {
         if (response.error || response.status >= 500)
             return decided(index, State::Failed, response.reason());
-        if (const auto policy = response.ok() ? Policy::parse(response.body) : std::nullopt)
+        if (const auto policy = response.ok() ? Policy::parse(response.body) : std::nullopt) {
             item.policy = std::make_shared<Policy>(*policy);
-        item.mayBypass = item.policy && m_client.mayWrite(item.path) && m_client.mayBypass(*item.policy);
+            item.mayBypass = m_client.mayWrite(item.path) && m_client.mayBypass(*item.policy);
+        }
         endStep();
     });
 }
@@ -406,7 +432,7 @@ void PlanRun::write(qsizetype index)
     } else if (item.isRollout) {
         write.request = PlanRollout::startRequest(item, m_delivery);
     }
-    write.isEmergency = m_delivery.isEmergency && item.policy;
+    write.isEmergency = m_delivery.isEmergency && (item.policy || item.mayBypass);
     auto *writer = new ResourceWriter(*m_queue, std::move(write));
     connect(writer, &ResourceWriter::finished, this, [this, writer, index](const SendOutcome &outcome) {
         writer->deleteLater();
