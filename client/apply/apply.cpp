@@ -315,11 +315,8 @@ private:
     AffectedInstances &affected()
     {
         if (!m_affected) {
-            std::vector<std::string> paths;
-            for (const PlannedChange &change : m_changes) {
-                if (change.action != PlannedAction::Create)
-                    paths.push_back(change.path);
-            }
+            std::vector<std::string> paths(m_changes.size());
+            std::ranges::transform(m_changes, paths.begin(), &PlannedChange::path);
             m_affected.emplace(m_nodes, paths);
         }
         return *m_affected;
@@ -327,15 +324,17 @@ private:
 
     bool writeDirectly(PlannedChange &change)
     {
-        if (change.action == PlannedAction::Create || isSchemaPath(change.path))
+        if (isSchemaPath(change.path))
             return write(change);
         AffectedInstances &instances = affected();
         if (!write(change))
             return false;
         if (change.action == PlannedAction::Delete)
             instances.logDeletion(change.path);
+        else if (change.action == PlannedAction::Create)
+            instances.logTurns(change.path, change.etag);
         else
-            instances.logChange(change.path);
+            instances.logChange(change.path, change.etag);
         return true;
     }
 

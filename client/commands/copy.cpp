@@ -8,6 +8,7 @@
 #include "commands/common/requester.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/patches/patches.h"
+#include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/dryrun.h"
 #include "net/refusal.h"
@@ -131,9 +132,11 @@ int ApplicationCopier::write()
             return reportRefusal(response, m_common.printsJson, "The application was not copied.");
         schemaTag = response.etag;
     }
+    AffectedInstances affected(m_common.nodes, {m_options.target});
     const HttpResponse response = create(m_options.target, pinsOfReferences(m_documents[m_options.target]));
     if (response.status == 201) {
         printResult();
+        affected.logTurns(m_options.target, response.etag);
         logWarnings(response.warnings);
         return confirmCopies(response, m_common.nodes) ? Success : Failure;
     }

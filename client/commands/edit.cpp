@@ -309,8 +309,10 @@ int EditCommand::store(const std::string &text)
     printBody(m_common.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
     if (m_options.isSchema)
         return confirmCopies(response, m_common.nodes) ? Success : Failure;
-    if (!isNew)
-        affected.logChange(m_path);
+    if (isNew)
+        affected.logTurns(m_path, response.etag);
+    else
+        affected.logChange(m_path, response.etag);
     if (isFile && !m_draft.isFile)
         log("The text is not strict JSON, so it was stored as a configuration file. Change it through " + m_path
             + "/config.");

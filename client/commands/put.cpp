@@ -154,8 +154,10 @@ int putFile(CommonOptions &common, const PutOptions &options)
         return requester.exitCode();
     }
     logWarning(chosen.warning);
-    if (requester.status() != 201)
-        affected.logChange(path);
+    if (requester.status() == 201)
+        affected.logTurns(path, requester.etag());
+    else
+        affected.logChange(path, requester.etag());
     if (isConfigPath(path)) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
         affected.warnOfOldHosts(path);
     if (requester.isRepeated() && requester.status() == 200 && matchesPath(path, {"/tokens/*"}))

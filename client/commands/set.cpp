@@ -217,7 +217,7 @@ int reportSetValues(CommonOptions &common, const SetOptions &options, const Conf
         printLines({lines.empty() ? "Nothing differs." : "replaced " + options.path});
     }
     if (printCompact(after) != printCompact(before))
-        affected.logChange(options.path);
+        affected.logChange(options.path, response.etag);
     logWarnings(response.warnings);
     if (options.path.starts_with("/srv/") && before.find("ttl") != nullptr)
         log("Warning: the host has a ttl. If it sends its heartbeats with PUT, as nesoi run does, the next one will "
@@ -235,6 +235,7 @@ void acceptIfStored(HttpResponse &response, const HttpResponse &current, ConfigV
     if (current.status == 200 && haveSameValues(stored, after)) {
         response.status = current.status;
         response.body = current.body;
+        response.etag = current.etag;
     }
 }
 

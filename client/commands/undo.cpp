@@ -9,6 +9,7 @@
 #include "base/pins.h"
 #include "base/versions.h"
 #include "commands/common/options.h"
+#include "commands/hurry.h"
 #include "common/api/rollouts/rolloutrecord.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/patches/patches.h"
@@ -18,7 +19,6 @@
 #include "net/dryrun.h"
 #include "net/historypages.h"
 #include "net/refusal.h"
-#include "net/refusedapplications.h"
 #include "net/resourcechanges.h"
 #include "net/watchposition.h"
 #include "rollout/rolloutstart.h"
@@ -113,13 +113,20 @@ int UndoCommand::run()
         return reportMissingVersion(exists);
     if (exists && current.etag.empty())
         return logUnexpectedResponse("has no ETag");
-    if (hasEarlierText(current) && !overridesHold(m_common.nodes, m_path)) {
+    const bool mayHurry = exists && m_common.nodes.isEmergency && namesApplication(m_path);
+    if (hasEarlierText(current) && !(mayHurry && canBeHurried(m_common.nodes, m_path, current))) {
         printBody(m_common.printsJson ? current.body : "Nothing differs.\n");
         return m_options.isDryRun ? Success : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
     }
+    if (mayHurry && m_options.version.empty()) {
+        std::optional<HttpResponse> meant = chooseEmergencyUndo(m_common.nodes, m_path, current, m_earlier);
+        if (!meant)
+            return Failure;
+        m_earlier = *std::move(meant);
+    }
     if (m_common.nodes.reason.empty()) {
         const std::optional<std::string> version = shownVersionOfTag(m_earlier.etag);
-        m_common.nodes.reason = version ? "Undo: back to " + *version : "Undo";
+        m_common.nodes.reason = version ? undoReasonPrefix + *version : "Undo";
     }
     if (m_options.rollsOut && !canBeRolledOut(parseResponse(current.body), parseResponse(m_earlier.body)))
         return Failure;
@@ -274,7 +281,7 @@ int UndoCommand::store(const HttpResponse &current)
     if (response.status / 100 != 2)
         return reportRefusal(response, m_common.printsJson, adviceFor(response));
     printResult(response, current.status != 200);
-    affected.logChange(m_path);
+    affected.logChange(m_path, response.etag);
     return confirmCopies(response, m_common.nodes) ? Success : Failure;
 }
 
@@ -311,6 +318,7 @@ Command makeUndoCommand(CommonOptions &common)
         {"Show what an undo would change", "nesoi undo /app/shop --dry-run"},
         {"Try the previous version in steps", "nesoi undo /app/shop --rollout"},
         {"Return to a version from the history", "nesoi undo /app/shop 3f9c2ab"},
+        {"Hurry a version that takes turns", "nesoi undo /app/shop 3f9c2ab --emergency --reason outage"},
         {"Undo the last change", "nesoi undo /app/shop --reason \"pool too large\""},
     };
     command.check = [options] { return checkUndo(*options); };

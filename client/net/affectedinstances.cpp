@@ -5,6 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
+#include "base/versions.h"
 #include "common/api/instances/hostattributes.h"
 
 #include <algorithm>
@@ -40,18 +41,25 @@ bool mayReadAllHosts(const ConfigValue &rules)
 class AffectedInstances::Reader
 {
 public:
-    explicit Reader(Nodes &nodes)
+    explicit Reader(Nodes &nodes, Clock::duration time = maxCountingTime)
         : m_nodes(nodes)
+        , m_end(Clock::now() + time)
     {
     }
 
     /// Returns nothing if the request fails.
     std::optional<ConfigValue> read(const std::string &path)
     {
+        const std::optional<HttpResponse> response = readResponse(path);
+        return response ? std::optional(parseResponse(response->body)) : std::nullopt;
+    }
+
+    std::optional<HttpResponse> readResponse(const std::string &path)
+    {
         for (std::size_t node = m_failedNodes; node < m_nodes.urls.size() && hasTime(); ++node) {
-            const HttpResponse response = get((m_nodes.current + node) % m_nodes.urls.size(), path);
+            HttpResponse response = get((m_nodes.current + node) % m_nodes.urls.size(), path);
             if (response.status == 200 && !response.mayBeOutdated())
-                return parseResponse(response.body);
+                return response;
             if (response.status == 403 || response.status == 404)
                 break;
             ++m_failedNodes;
@@ -81,13 +89,15 @@ private:
 
     Nodes &m_nodes;
     EventLoop m_loop;
-    Clock::time_point m_end = Clock::now() + maxCountingTime;
+    Clock::time_point m_end;
     std::size_t m_failedNodes = 0;
     bool m_hasFailed = false;
 };
 
 AffectedInstances::AffectedInstances(Nodes &nodes, const std::vector<std::string> &paths, std::string patchName)
-    : m_patchName(std::move(patchName))
+    : m_nodes(nodes)
+    , m_timeForTurns(maxCountingTime)
+    , m_patchName(std::move(patchName))
 {
     std::set<std::string> applications;
     for (const std::string &path : paths)
@@ -148,6 +158,11 @@ void AffectedInstances::readService(Reader &reader, const std::string &service)
             users.hosts.insert(path + '/' + host.key);
             if (printCompact(host.at(host_attribute::fileSupport)) != "1")
                 users.oldHosts.push_back(path + '/' + host.key);
+            if (host.find(host_attribute::budgetSupport) == nullptr)
+                continue;
+            if (Laggard &laggard = users.laggards[path]; laggard.host.empty() || version < laggard.version)
+                laggard = {path + '/' + host.key, version};
+            users.areWaiting |= host.at(host_attribute::turn).at(application).at("state").text == "waiting";
         }
     }
 }
@@ -167,9 +182,49 @@ void AffectedInstances::leaveOutForbiddenHosts(Reader &reader, const std::string
     }
 }
 
-void AffectedInstances::logChange(const std::string &path)
+void AffectedInstances::logChange(const std::string &path, const std::string &etag)
 {
     logCount(path, "The write of ", " reaches ", " without a rollout.");
+    logTurns(path, etag);
+}
+
+void AffectedInstances::logTurns(const std::string &path, const std::string &etag)
+{
+    if (m_nodes.isEmergency)
+        return;
+    const std::string application = applicationOfPath(path);
+    const std::map<std::string, Laggard> &laggards = m_users[application].laggards;
+    HttpResponse stored;
+    const auto service = std::ranges::find_if(laggards, [&](const auto &one) {
+        stored = readAsHost(application, one.second.host);
+        return stored.hasRestartBudget;
+    });
+    if (service != laggards.end())
+        log("The write of " + application + " takes turns, because " + service->first
+            + " has a restart budget. To give it to all instances at once: nesoi undo " + application + ' '
+            + shownVersionOfTag(etag.empty() ? stored.etag : etag).value_or("VERSION") + " --emergency --reason TEXT");
+}
+
+bool AffectedInstances::waitFor(const std::string &application, const std::string &updatedAt)
+{
+    const auto needsTurn = [&](const auto &service) {
+        const Laggard &laggard = service.second;
+        const HttpResponse stored
+            = laggard.version < updatedAt ? readAsHost(application, laggard.host) : HttpResponse();
+        return stored.hasRestartBudget || stored.asksForTurns;
+    };
+    const Users &users = m_users[application];
+    return users.areWaiting || std::ranges::any_of(users.laggards, needsTurn);
+}
+
+/// The headers of the response tell a host whether to take turns, also if the token may read no policy.
+HttpResponse AffectedInstances::readAsHost(const std::string &application, const std::string &host)
+{
+    const Clock::time_point start = Clock::now();
+    std::optional<HttpResponse> response
+        = Reader(m_nodes, m_timeForTurns).readResponse(application + "?rollout_for=" + percentEncoded(host));
+    m_timeForTurns -= Clock::now() - start;
+    return std::move(response).value_or(HttpResponse());
 }
 
 void AffectedInstances::logPlannedChange(const std::string &path)

@@ -374,6 +374,7 @@ RolloutResult RolloutStarter::store()
         if (hasCandidate(parseResponse(current.body), m_candidate)) {
             response.status = current.status;
             response.body = current.body;
+            response.etag = current.etag;
         }
     }
     if (response.status / 100 != 2)
@@ -383,7 +384,7 @@ RolloutResult RolloutStarter::store()
     m_follower.printLine(m_nodes.isEmergency ? "replaced " + m_path : "The change is stored untested.");
     if (m_options.printsJson)
         printBody(response.body);
-    affected.logChange(m_path);
+    affected.logChange(m_path, response.etag);
     logWarnings(response.warnings, m_candidate.restored);
     return {confirmCopies(response, m_nodes) ? Success : Failure};
 }

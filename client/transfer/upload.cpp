@@ -283,7 +283,9 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
         observed.changed = [&](const Change &change) {
             upload.changed(change);
             if (change.kind == "replaced")
-                affected->logChange(change.path);
+                affected->logChange(change.path, {});
+            else if (change.kind == "created")
+                affected->logTurns(change.path, {});
             else if (change.kind == "deleted")
                 affected->logDeletion(change.path);
         };

@@ -37,6 +37,7 @@ std::optional<std::string> Requester::send(HttpRequest request, bool accepts404)
     HttpResponse response = sendAndWait(m_loop, m_common.nodes, std::move(request));
     m_status = response.status;
     m_isRepeated = response.isRepeated;
+    m_etag = response.etag;
     m_exitCode = response.status == 0 ? NoNode : Failure;
     if (std::ferror(stdout) != 0) // CommandLine::run() reports this.
         return std::nullopt;

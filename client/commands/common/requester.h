@@ -45,6 +45,7 @@ public:
     [[nodiscard]] long status() const { return m_status; }
     /// Returns HttpResponse::isRepeated of the last response.
     [[nodiscard]] bool isRepeated() const { return m_isRepeated; }
+    [[nodiscard]] const std::string &etag() const { return m_etag; } ///< Of the last response
     /// Returns the loop, for requests whose responses the caller judges itself.
     EventLoop &loop() { return m_loop; }
 
@@ -56,6 +57,7 @@ private:
     ExitCode m_exitCode = Success;
     long m_status = 0;
     bool m_isRepeated = false;
+    std::string m_etag;
 };
 
 } // namespace nesoi::client

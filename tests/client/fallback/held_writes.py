@@ -93,6 +93,21 @@ class HeldWrites(RolloutTest):
         self.instances[0] = self.start_instance_on(HOSTS[0])
         self.await_hosts(self.old, "held back")
 
+    def test_an_emergency_hurries_a_held_write_and_an_undo(self):
+        def undo(*arguments):
+            self.assertEqual(self.call(self.node, "undo", "/app/shop", *arguments).returncode, 0)
+            return self.node.get("/app/shop")
+
+        new = self.write("new")
+        self.await_hosts(self.old, status="refused")
+        (self.folder / "new").touch()
+        self.await_hosts(undo(new, "--emergency", "--reason", "repaired")["updated_at"])
+
+        undo()
+        hurried = undo("--emergency", "--reason", "errors")
+        self.assertEqual(hurried["config"], {"password": "old"})
+        self.await_hosts(hurried["updated_at"])
+
     def test_a_service_that_was_stopped_starts_with_the_stored_version(self):
         self.stop_instances()
         (self.folder / "new").touch()
