@@ -15,6 +15,13 @@ namespace nesoi::client
 
 using namespace std::chrono_literals;
 
+namespace
+{
+
+constexpr Controller::Duration writeRetryPause = 10s;
+
+} // namespace
+
 Controller::Controller(Options options)
     : m_options(options)
     , m_trial(options.ttl.value_or(0s), options.fallback, options.startTimeout)
@@ -61,20 +68,23 @@ void Controller::advanceTo(Time now)
     followScout(now);
     if (!isRunning() || isReloading() || isWriteDue(now))
         return;
-    if (needsWaitingVersion(now) && skipQueues(true))
+    if (needsWaitingVersion(now) && skipQueues(true, now))
         return;
     followChecks(now);
     tryTogether();
 }
 
 /// Returns true if a version that has waited for its turn gets it now.
-bool Controller::skipQueues(bool evenIfHeld)
+bool Controller::skipQueues(bool evenIfHeld, Time now)
 {
+    const bool retriesWrite = now >= m_skippedAt + writeRetryPause && m_lastCheck == Check::Failed;
     bool hasSkipped = false;
     for (Ledger &ledger : m_ledgers)
-        hasSkipped |= ledger.skipQueue(evenIfHeld);
-    if (hasSkipped)
+        hasSkipped |= (retriesWrite || !ledger.isUnwritable()) && ledger.skipQueue(evenIfHeld);
+    if (hasSkipped) {
+        m_skippedAt = now;
         hurry();
+    }
     return hasSkipped;
 }
 
@@ -142,7 +152,7 @@ Controller::Action Controller::planStart(Files renderings, Time now)
     if (files >= least && std::ranges::all_of(m_ledgers, &Ledger::canStart))
         return Action::Start;
     m_program = Program::Waiting;
-    m_writeAt = now + 10s;
+    m_writeAt = now + writeRetryPause;
     return Action::Abort;
 }
 
@@ -249,7 +259,7 @@ void Controller::written(Ledger &ledger, const SharedOffer &offer, Time now)
 void Controller::writeFailed(const Plan &plan, Time now)
 {
     if (plan.versions == wantedVersions()) // Otherwise a candidate is refused, and the good version is due at once.
-        m_writeAt = now + 10s;
+        m_writeAt = now + writeRetryPause;
     if (isRunning() && m_options.notice == Notice::None) // The program may watch the other files.
         loaded(now);
 }

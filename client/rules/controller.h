@@ -173,7 +173,7 @@ private:
     [[nodiscard]] const Ledger *scoutedLedger() const;
     [[nodiscard]] bool mayTryStored(Time now) const { return !m_scout || now >= m_scout->switchesAt(); }
     [[nodiscard]] bool needsWaitingVersion(Time now) const;
-    bool skipQueues(bool evenIfHeld);
+    bool skipQueues(bool evenIfHeld, Time now);
     void tryTogether();
     [[nodiscard]] bool awaitsTurnForHosts(Time now);
     [[nodiscard]] const Ledger *doubtedLedger() const;
@@ -210,6 +210,7 @@ private:
     std::chrono::seconds m_lastRun{}; ///< See Ledger::Habits.
     bool m_hasHistory = false; ///< An earlier run has left versions. Compat(0.5.0): It has left no start time.
     Time m_startedAt;
+    Time m_skippedAt; ///< See skipQueues().
     std::optional<Time> m_changedAt; ///< When the program was last signalled, reloaded or restarted for a change
     std::optional<Time> m_writeAt; ///< Set while a change waits for --splay, or for another attempt
     std::optional<Time> m_comparesAgainAt;

@@ -173,7 +173,7 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
     const bool mustNotRepeat = failure.exitCode == 0 && (isJob() || mayHaveFinished(now));
     if (isExplained || fallBack(failure, now) || wasReloading || restoreRotations(failure, now)
-        || (failure.exitCode != 0 && skipQueues(!isHealthy())))
+        || (failure.exitCode != 0 && skipQueues(!isHealthy() || !m_options.hasHealthCheck, now)))
         return halt(mustNotRepeat ? Program::Stopping : Program::Restarting, now);
     restore(failure, now);
     stop(now);

@@ -118,6 +118,7 @@ void Ledger::take(const Arrival &arrival)
     // A version that changes only the patches of other instances ends neither a refusal nor the wait for a turn.
     const bool isForOthers = !own && arrival.hasOtherPatches && m_stored && !differ(*m_stored, *offer);
     const Entry *known = isForOthers ? storedEntry() : own;
+    const bool isRecalled = own && m_turn.reason() == TurnReason::None && reason == TurnReason::Budget;
     m_stored = offer;
     m_restoredVersion.reset();
     const bool wasLate = known && known->isLate();
@@ -134,7 +135,7 @@ void Ledger::take(const Arrival &arrival)
         reason = TurnReason::None;
     if (!own && !hasResult && wasWaiting && reason == TurnReason::Budget) {
         m_turn.continueWithNext();
-    } else if (!own && !hasResult) {
+    } else if ((!own && !hasResult) || isRecalled) {
         m_turn = TurnRule(wasLate && reason == TurnReason::None ? m_turn.reason() : reason);
         m_waitsSince = offer->version();
     }

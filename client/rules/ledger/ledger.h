@@ -217,6 +217,8 @@ public:
     /// surroundings, such as a database that moves, can reverse that.
     [[nodiscard]] bool withholdsStored() const;
     [[nodiscard]] bool hasEarlierVersion() const { return isReturning() || withholdsStored(); }
+    /// Returns whether the last attempt to write the stored version has failed.
+    [[nodiscard]] bool isUnwritable() const;
     /// Returns whether the stored version waits for a turn that could begin now.
     [[nodiscard]] bool mayBeginTurn() const;
     /// Returns whether the stored version has just failed its first trial, and no other application was part of that.
@@ -247,6 +249,7 @@ private:
     void beginTurn();
     void loseTurn();
     void loseTurnUnwritten();
+    void followTurn(Time now);
     void passTurn();
     void noteServing();
     void settleTurn();
@@ -273,7 +276,6 @@ private:
     [[nodiscard]] bool needsSecondTrial(const Entry &entry) const;
     [[nodiscard]] bool isInFirstTrial() const;
     [[nodiscard]] bool hasServedWith(const Offer &offer) const;
-    [[nodiscard]] bool isUnwritable() const;
     [[nodiscard]] Duration secondTrialTime() const;
     [[nodiscard]] bool isReported(const Entry &entry) const;
     [[nodiscard]] SharedOffer storedAsCandidate() const;

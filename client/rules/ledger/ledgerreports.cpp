@@ -24,7 +24,6 @@ std::optional<RefusedVersion> Ledger::refusal() const
     return isOvertaken ? std::nullopt : last;
 }
 
-/// Returns whether the last attempt to write the stored version has failed.
 bool Ledger::isUnwritable() const
 {
     return m_unwritable && m_unwritable == m_stored && (m_unwritable == good() || lateState());

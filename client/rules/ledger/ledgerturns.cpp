@@ -29,8 +29,9 @@ void Ledger::shareTurn(bool hasJustBegun)
 
 bool Ledger::skipQueue(bool evenIfHeld)
 {
-    if (!mayBeginTurn() || isUnwritable() || !m_turn.skipQueue(evenIfHeld))
+    if (!mayBeginTurn() || !m_turn.skipQueue(evenIfHeld))
         return false;
+    m_stoppedVersion = usedVersion(); // A liveness probe may cut this trial short.
     beginTurn();
     return true;
 }
@@ -114,6 +115,15 @@ void Ledger::loseTurnUnwritten()
     loseTurn();
 }
 
+/// Call it at each health check. A refused version that works after all ends a hold, too.
+void Ledger::followTurn(Time now)
+{
+    const bool isRetried
+        = m_loaded == storedEntry() && m_loaded->hasFailedInUse() && m_turn.reason() == TurnReason::Budget;
+    if (m_turn.processCheck((m_loaded->isLate() || isRetried) && m_loaded->state() == Healthy, now))
+        m_loaded->isLate() ? passTurn() : m_turn.pass();
+}
+
 void Ledger::passTurn()
 {
     m_turn.pass();
@@ -147,9 +157,12 @@ void Ledger::settleTurn()
         return;
     const bool isQueued = m_turn.reason() == TurnReason::Retrial && m_turn.state() != LateState::Trying;
     const bool isOpen = stored->state() == Unverified || isUsable(stored->state());
+    // The program has started with its last files, because this version could not be written.
+    const bool hasMissedStart = m_turn.reason() == TurnReason::Budget && stored->isRegular() && stored->state() == Ready
+        && m_unwritable == m_stored && m_loaded && m_loaded != stored && isEstablished(m_loaded->state());
     if (stored->state() == Refused && needsSecondTrial(*stored) && !isQueued)
         m_turn = TurnRule(TurnReason::Retrial, secondTrialTime());
-    else if (stored->turn() == Turn::Running && isOpen && candidateEntry() != stored)
+    else if (hasMissedStart || (stored->turn() == Turn::Running && isOpen && candidateEntry() != stored))
         loseTurn();
 }
 

@@ -35,7 +35,24 @@ void BudgetChecker::happened(const Script::Event &event)
         m_writes.push_back(write);
     if (event.action == Emergency)
         m_emergencies.insert(config);
-    m_undo = event.action == Undo ? std::optional(write) : std::nullopt;
+    m_undo = event.action == Undo && isRemembered(config) ? std::optional(write) : std::nullopt;
+}
+
+/// Returns whether a running process has had this configuration, and has another one now.
+bool BudgetChecker::isRemembered(size_t config)
+{
+    const Script::Application application = m_world.script.configs[config].application;
+    return std::ranges::any_of(m_served[config], [&](const auto &served) {
+        const Machine &machine = m_world.machines[served.first];
+        return !machine.isTerminating && machine.runsSince.value_or(farAhead) < served.second
+            && machine.configs[application] != config;
+    });
+}
+
+/// Returns how long the nodes may wait for an instance that was stopped.
+VirtualTime BudgetChecker::longestStart() const
+{
+    return std::max(minute, 4 * m_world.startTime + Script::maxStopTime + m_world.script.drain);
 }
 
 void BudgetChecker::started(const Machine &machine)
@@ -103,7 +120,7 @@ void BudgetChecker::checkMaster(const Machine &machine, const Machine::Configs &
 {
     count(Check::Master, "a master is interrupted");
     for (const size_t config : next) {
-        if (!m_served.contains(config))
+        if (m_served[config].empty())
             violated(Check::Master, machine, "is the master, and the first to try " + QByteArray::number(config));
     }
 }
@@ -115,18 +132,22 @@ void BudgetChecker::tick(Registry &registry)
     const Machine::Configs stored = registry.storedConfigs();
     checkHold(stored);
     for (const Machine &machine : m_world.machines) {
+        if (machine.isRetired && m_world.now() < machine.healthyAt + longestStart())
+            m_busyAt = std::max(m_busyAt, m_world.now()); // The nodes wait for its return.
         if (machine.isRetired)
             continue;
         if (!isServing(machine)) {
             m_busyAt = std::max(m_busyAt, m_world.now() + (m_inTurn.contains(machine.number) ? 0 : pauseAfterStop));
         } else if (machine.heardSince) {
             m_servedAt[machine.number] = m_world.now();
-            m_served.insert(machine.configs.begin(), machine.configs.end());
+            for (const size_t config : machine.configs)
+                m_served[config][machine.number] = m_world.now();
             m_inTurn.erase(machine.number);
         }
         if (machine.runsSince.value_or(farAhead) < m_world.now() - maxWait)
             m_crashes.erase(machine.number);
-        if (!m_world.wouldWork(machine, stored) || m_world.now() < std::max(machine.diskFullUntil, m_partitionEnd))
+        if (!m_world.wouldWork(machine, stored) || m_world.now() < std::max(machine.diskFullUntil, m_partitionEnd)
+            || machine.isTerminating)
             m_obstructedAt = m_world.now();
         checkLag(machine, stored);
     }

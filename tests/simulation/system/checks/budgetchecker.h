@@ -36,6 +36,8 @@ private:
     void checkLag(const Machine &machine, const Machine::Configs &stored);
     void checkUndo();
     [[nodiscard]] bool isServing(const Machine &machine) const;
+    [[nodiscard]] bool isRemembered(size_t config);
+    [[nodiscard]] VirtualTime longestStart() const;
     [[nodiscard]] bool isAway(const Machine &machine) const;
 
     std::vector<DirectWrite> m_writes;
@@ -44,7 +46,8 @@ private:
     std::map<size_t, VirtualTime> m_servedAt; ///< By machine, the last time that it has served and was registered
     std::multiset<size_t> m_crashes; ///< Has a machine once for each recent crash
     std::set<size_t> m_inTurn; ///< The machines that Nesoi has interrupted, until they serve again
-    std::set<size_t> m_served; ///< The configurations with which an instance has served
+    std::map<size_t, std::map<size_t, VirtualTime>>
+        m_served; ///< When each configuration has last served on each machine
     std::set<size_t> m_emergencies;
     std::optional<DirectWrite> m_undo; ///< Until the next change
     VirtualTime m_partitionEnd = longAgo;
