@@ -7709,6 +7709,43 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>%1: a number.</extracomment>
         <translation>Instanzen, die die Datei mit der aktuellen Version nicht schreiben können: %1.</translation>
     </message>
+    <message>
+        <source>No instance serves, because all are restarting or starting.</source>
+        <translation>Keine Instanz ist in Betrieb, weil alle gerade starten oder neu starten.</translation>
+    </message>
+    <message>
+        <source>If this lasts, see the logs of the instances.</source>
+        <translation>Wenn das anhält, sehen Sie in den Logs der Instanzen nach.</translation>
+    </message>
+    <message>
+        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
+        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
+        <translation>Wenn die Instanzen diese Änderung brauchen, geben Sie sie mit nesoi undo --emergency und der gespeicherten Version an alle weiter. Andernfalls sehen Sie in ihren Logs nach.</translation>
+    </message>
+    <message>
+        <source>Nesoi withholds a change of %1 from failing instances.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi hält eine Änderung von %1 von fehlerhaften Instanzen zurück.</translation>
+    </message>
+    <message>
+        <source>Nesoi tries a change of %1, because the earlier version does not work.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi probiert eine Änderung von %1 aus, weil die frühere Version nicht funktioniert.</translation>
+    </message>
+    <message>
+        <source>Nesoi has returned instances to the earlier version of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi hat Instanzen auf die frühere Version von %1 zurückgesetzt.</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for new hosts in a template.</source>
+        <translation>Nesoi hat Instanzen wegen neuer Hosts in einer Vorlage neu gestartet oder neu geladen.</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi hat Instanzen wegen einer Änderung von %1 neu gestartet oder neu geladen.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

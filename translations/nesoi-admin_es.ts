@@ -7709,6 +7709,43 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>%1: a number.</extracomment>
         <translation>Instancias que no pueden escribir el archivo con la versión actual: %1.</translation>
     </message>
+    <message>
+        <source>No instance serves, because all are restarting or starting.</source>
+        <translation>Ninguna instancia está en servicio porque todas se están iniciando o reiniciando.</translation>
+    </message>
+    <message>
+        <source>If this lasts, see the logs of the instances.</source>
+        <translation>Si esto se prolonga, consulte los registros de las instancias.</translation>
+    </message>
+    <message>
+        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
+        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
+        <translation>Si las instancias necesitan ese cambio, entrégueselo a todas con nesoi undo --emergency y la versión guardada. Si no, consulte sus registros.</translation>
+    </message>
+    <message>
+        <source>Nesoi withholds a change of %1 from failing instances.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi retiene un cambio de %1 y no lo entrega a instancias que fallan.</translation>
+    </message>
+    <message>
+        <source>Nesoi tries a change of %1, because the earlier version does not work.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi prueba un cambio de %1 porque la versión anterior no funciona.</translation>
+    </message>
+    <message>
+        <source>Nesoi has returned instances to the earlier version of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi ha devuelto instancias a la versión anterior de %1.</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for new hosts in a template.</source>
+        <translation>Nesoi ha reiniciado o recargado instancias por nuevos hosts en una plantilla.</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi ha reiniciado o recargado instancias por un cambio de %1.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7709,6 +7709,43 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>%1: a number.</extracomment>
         <translation>Instances qui ne peuvent pas écrire le fichier de la version actuelle&#xa0;: %1.</translation>
     </message>
+    <message>
+        <source>No instance serves, because all are restarting or starting.</source>
+        <translation>Aucune instance n’est en service, car toutes démarrent ou redémarrent.</translation>
+    </message>
+    <message>
+        <source>If this lasts, see the logs of the instances.</source>
+        <translation>Si cela dure, consultez les journaux des instances.</translation>
+    </message>
+    <message>
+        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
+        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
+        <translation>Si les instances ont besoin de cette modification, transmettez-la à toutes avec nesoi undo --emergency et la version enregistrée. Sinon, consultez leurs journaux.</translation>
+    </message>
+    <message>
+        <source>Nesoi withholds a change of %1 from failing instances.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi retient une modification de %1 que des instances en échec n’ont pas reçue.</translation>
+    </message>
+    <message>
+        <source>Nesoi tries a change of %1, because the earlier version does not work.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi essaie une modification de %1, car la version précédente ne fonctionne pas.</translation>
+    </message>
+    <message>
+        <source>Nesoi has returned instances to the earlier version of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi a ramené des instances à la version précédente de %1.</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for new hosts in a template.</source>
+        <translation>Nesoi a redémarré ou rechargé des instances pour de nouveaux hôtes dans un modèle.</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi a redémarré ou rechargé des instances pour une modification de %1.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -7605,6 +7605,43 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>%1: a number.</extracomment>
         <translation>現在のバージョンのファイルを書き込めないインスタンス: %1 件。</translation>
     </message>
+    <message>
+        <source>No instance serves, because all are restarting or starting.</source>
+        <translation>すべてのインスタンスが起動中または再起動中のため、稼働中のインスタンスはありません。</translation>
+    </message>
+    <message>
+        <source>If this lasts, see the logs of the instances.</source>
+        <translation>この状態が続く場合は、インスタンスのログを確認してください。</translation>
+    </message>
+    <message>
+        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
+        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
+        <translation>インスタンスにその変更が必要な場合は、保存済みのバージョンを指定して nesoi undo --emergency を実行し、すべてに適用してください。そうでない場合は、ログを確認してください。</translation>
+    </message>
+    <message>
+        <source>Nesoi withholds a change of %1 from failing instances.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi は、障害中のインスタンスへの %1 の変更の適用を保留しています。</translation>
+    </message>
+    <message>
+        <source>Nesoi tries a change of %1, because the earlier version does not work.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>以前のバージョンが動作しないため、Nesoi は %1 の変更を試しています。</translation>
+    </message>
+    <message>
+        <source>Nesoi has returned instances to the earlier version of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi はインスタンスを %1 の以前のバージョンに戻しました。</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for new hosts in a template.</source>
+        <translation>Nesoi は、テンプレートの新しいホストのためにインスタンスを再起動または再読み込みしました。</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi は、%1 の変更のためにインスタンスを再起動または再読み込みしました。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

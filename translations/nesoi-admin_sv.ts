@@ -7709,6 +7709,43 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>%1: a number.</extracomment>
         <translation>Instanser som inte kan skriva filen med den aktuella versionen: %1.</translation>
     </message>
+    <message>
+        <source>No instance serves, because all are restarting or starting.</source>
+        <translation>Ingen instans är i drift, eftersom alla startar eller startar om.</translation>
+    </message>
+    <message>
+        <source>If this lasts, see the logs of the instances.</source>
+        <translation>Se instansernas loggar om det dröjer.</translation>
+    </message>
+    <message>
+        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
+        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
+        <translation>Om instanserna behöver den ändringen, ge den till alla med nesoi undo --emergency och den sparade versionen. Se annars deras loggar.</translation>
+    </message>
+    <message>
+        <source>Nesoi withholds a change of %1 from failing instances.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi håller tillbaka en ändring av %1 från instanser som inte fungerar.</translation>
+    </message>
+    <message>
+        <source>Nesoi tries a change of %1, because the earlier version does not work.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi provar en ändring av %1, eftersom den tidigare versionen inte fungerar.</translation>
+    </message>
+    <message>
+        <source>Nesoi has returned instances to the earlier version of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi har återställt instanser till den tidigare versionen av %1.</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for new hosts in a template.</source>
+        <translation>Nesoi har startat om eller laddat om instanser för nya värdar i en mall.</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi har startat om eller laddat om instanser för en ändring av %1.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

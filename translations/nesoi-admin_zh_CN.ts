@@ -7605,6 +7605,43 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>%1: a number.</extracomment>
         <translation>无法写入当前版本文件的实例：%1 个。</translation>
     </message>
+    <message>
+        <source>No instance serves, because all are restarting or starting.</source>
+        <translation>所有实例都在启动或重启，因此没有实例在提供服务。</translation>
+    </message>
+    <message>
+        <source>If this lasts, see the logs of the instances.</source>
+        <translation>如果这种情况持续，请查看实例的日志。</translation>
+    </message>
+    <message>
+        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
+        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
+        <translation>如果实例需要该更改，请使用 nesoi undo --emergency 并指定已存储的版本，将其下发给所有实例。否则请查看它们的日志。</translation>
+    </message>
+    <message>
+        <source>Nesoi withholds a change of %1 from failing instances.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi 暂未将 %1 的更改下发给故障实例。</translation>
+    </message>
+    <message>
+        <source>Nesoi tries a change of %1, because the earlier version does not work.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>由于先前的版本无法工作，Nesoi 正在尝试 %1 的更改。</translation>
+    </message>
+    <message>
+        <source>Nesoi has returned instances to the earlier version of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi 已将实例恢复到 %1 的先前版本。</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for new hosts in a template.</source>
+        <translation>Nesoi 已因模板中的新主机重启或重新加载实例。</translation>
+    </message>
+    <message>
+        <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Nesoi 已因 %1 的更改重启或重新加载实例。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

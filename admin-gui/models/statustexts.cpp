@@ -4,6 +4,8 @@
 #include "models/statustexts.h"
 
 #include "client/catalog/rowparser.h"
+#include "common/api/instances/instanceaction.h"
+#include "common/text/names.h"
 #include "models/hostmodel.h"
 
 #include <QDateTime>
@@ -99,8 +101,11 @@ StatusTexts::Description StatusTexts::describeType(StatusType type, const QJsonO
     case InstancesUnhealthy: {
         //: %1 and %2: numbers of instances of a service.
         const QString count = tr("%1 of %2 healthy").arg(details.number(u"healthy"), details.number(u"instances"));
-        return {attributedText(count, details.text(u"detail")) + u'.', seeLogs, count};
+        return {attributedText(count, details.text(u"detail")) + u'.' + actionText(object), seeLogs, count};
     }
+    case ServiceStarting:
+        return {tr("No instance serves, because all are restarting or starting.") + actionText(object),
+                tr("If this lasts, see the logs of the instances.")};
     case ServiceDown:
         return {tr("No host is usable (expired: %1, out of service: %2).")
                     .arg(details.number(u"expired"), details.number(u"maintenance")),
@@ -294,6 +299,10 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
         //: %1: path of an application. It was changed just before instances failed.
         return explain(tr("Just before, %1 was changed.").arg(application),
                        tr("Review that change, and undo it if it is the cause."));
+    case VersionWithheld:
+        //: The words with dashes are options, and "nesoi undo" is a command.
+        return advise(tr("If the instances need that change, give it to all of them with nesoi undo --emergency and "
+                         "the stored version. Otherwise see their logs."));
     case ApplicationMissing:
         return advise(tr("Create %1, or correct --app of these instances.").arg(application));
     case ApplicationGone:
@@ -346,6 +355,29 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
         return {tr("The node uses more than 60 % of its memory."), usual.nextStep};
     }
     return {};
+}
+
+/// Returns a space and a sentence that says what Nesoi has done to the instances, or nothing.
+QString StatusTexts::actionText(const QJsonObject &object)
+{
+    using enum InstanceAction;
+    const auto action = parseEnumName<InstanceAction>(instanceActionNames, object[u"action"].toString().toStdString());
+    if (!action)
+        return {};
+    const QString application = object[u"action_application"].toString(u"/app/…"_s);
+    if (isWithholding(*action))
+        //: %1: path of an application.
+        return u' ' + tr("Nesoi withholds a change of %1 from failing instances.").arg(application);
+    if (action == Retry)
+        //: %1: path of an application.
+        return u' ' + tr("Nesoi tries a change of %1, because the earlier version does not work.").arg(application);
+    if (action == Fallback || action == Rollback)
+        //: %1: path of an application.
+        return u' ' + tr("Nesoi has returned instances to the earlier version of %1.").arg(application);
+    if (action == Hosts)
+        return u' ' + tr("Nesoi has restarted or reloaded instances for new hosts in a template.");
+    //: %1: path of an application.
+    return u' ' + tr("Nesoi has restarted or reloaded instances for a change of %1.").arg(application);
 }
 
 QString StatusTexts::state(const AttentionReport &report, const QByteArray &path)

@@ -44,6 +44,14 @@ std::string explainWaitCause(const std::string &cause)
     return clauses.contains(cause) ? clauses.at(cause) : "with the cause " + cause;
 }
 
+std::string describeVersionStatus(const ConfigValue &use)
+{
+    if (flagMember(use, "retry"))
+        return "retries the stored version";
+    const std::string &status = use.at("status").text;
+    return status == "refused" ? "has refused the stored version" : status;
+}
+
 /// Appends the sentences about an instance for which the table has no room.
 void appendInstanceNotes(std::vector<std::string> &lines, const ConfigValue &instance)
 {
@@ -75,9 +83,8 @@ void printInstanceList(const InstanceList &list)
         std::vector<std::string> versions;
         for (const ConfigValue &use : instance.at("applications").children) {
             const std::string &version = use.at("version").text;
-            const std::string &status = use.at("status").text;
             versions.push_back(use.key + (version.empty() ? "" : ' ' + shortVersionOf(version)) + " ("
-                               + (status == "refused" ? "has refused the stored version" : status) + ')');
+                               + describeVersionStatus(use) + ')');
         }
         rows.push_back({instance.at("host").text, instance.at("state").text, shortTime(instance.at("since").text),
                         versions.empty() ? "-" : versions.front(), instance.at("reason").text});

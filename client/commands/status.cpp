@@ -100,7 +100,12 @@ bool isGoodStatus(const ConfigValue &status)
         && std::ranges::all_of(status.at("incomplete").children, isHarmless);
 }
 
-/// Says what the instances of a service without hosts are doing. A restart or a stop has no entry in the status.
+bool isAboutStart(const ConfigValue &entry)
+{
+    return parseStatusType(entry.at("type").text) == StatusType::ServiceStarting;
+}
+
+/// Says what the instances of a service without hosts are doing. A restart or a stop is no problem in the status.
 void explainMissingHosts(Nodes &nodes, const std::string &service)
 {
     constexpr int maxInstances = 10;
@@ -140,7 +145,8 @@ int showStatus(CommonOptions &common, const std::string &path)
     const ConfigValue status = parseResponse(*text);
     if (status.find("entries") == nullptr) // Compat(0.2.0): These nodes respond with 404.
         return logError("This node has no status: upgrade it to 0.3.0, or ask another one.");
-    if (status.at("entries").children.empty() && !confirmStatusPath(common.nodes, requester, path)) {
+    if (std::ranges::all_of(status.at("entries").children, isAboutStart)
+        && !confirmStatusPath(common.nodes, requester, path)) {
         if (!common.printsJson) // Instances may wait for the application.
             std::ranges::for_each(findStatusProblems(status), printStatusProblem);
         return std::max<int>(requester.exitCode(), Failure);

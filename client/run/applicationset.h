@@ -54,6 +54,8 @@ public:
     [[nodiscard]] Versions versions() const;
     [[nodiscard]] Refusals refusals() const;
     [[nodiscard]] HostNotes notes() const;
+    /// Returns why the program needs a restart or a reload. Call it before the program gets the wanted versions.
+    [[nodiscard]] std::optional<LastAction> nextAction(bool isRestart) const;
     /// Returns a sentence that says why the program cannot start yet.
     [[nodiscard]] std::string waitReason() const;
     /// Returns a text of each application that has one.

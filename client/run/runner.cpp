@@ -48,6 +48,8 @@ Runner::Runner(Nodes nodes, RunOptions options)
     m_hostsTurn.emplace(m_loop, m_nodes, m_options.host->path(), m_controller, [this] { reconcile(); });
     m_registration->setCheckObserver([this](bool isHealthy) {
         afterCheck(isHealthy);
+        if (isHealthy && m_controller.isLoaded())
+            m_registration->setAction(std::nullopt);
         reconcileSoon();
         return m_controller.checked(isHealthy, Clock::now());
     });
@@ -129,6 +131,12 @@ void Runner::reportRestart()
                                              : "The configuration has changed.");
 }
 
+void Runner::reportAction(bool isRestart)
+{
+    if (const std::optional<LastAction> action = m_applications.nextAction(isRestart); action && m_registration)
+        m_registration->setAction(action);
+}
+
 void Runner::reportAbort()
 {
     reportState(InstanceState::Crashed,
@@ -148,6 +156,8 @@ void Runner::carryOut(const Controller::Plan &plan)
     case Abort:
         return abortStart();
     case Announce:
+        if (m_options.onChange != RunOptions::OnChange::Nothing || m_options.reloads())
+            reportAction(m_options.onChange == RunOptions::OnChange::Restart || m_options.reloadInterrupts);
         return announceChange();
     case Retry:
         return m_applications.releaseRenderings();

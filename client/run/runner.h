@@ -61,6 +61,8 @@ protected:
     /// These tell the nodes why the host is missing. The first crash or stop is final.
     void reportState(InstanceState state, std::string reason);
     void reportRestart();
+    /// Lets the reports say why the program gets other files, until it is healthy with them.
+    void reportAction(bool isRestart);
     void reportStop() { reportState(InstanceState::Stopped, "The instance was told to stop."); }
     void reportAbort();
 

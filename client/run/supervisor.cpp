@@ -167,17 +167,19 @@ void Supervisor::noteExit(const RefusedVersion &failure)
         publish(true);
     m_controller.exited(failure, Clock::now());
     const bool restarts = m_controller.program() == Program::Restarting;
-    if (isUnexpected && restarts)
+    if (isUnexpected && restarts) {
+        reportAction(true);
         reportState(InstanceState::Restarting,
                     failure.detail
                         + (m_controller.isFallingBack() ? " It falls back to the last good version."
                                                         : " It is started again."));
-    else if (isUnexpected && failure.exitCode == 0 && m_registration)
+    } else if (isUnexpected && failure.exitCode == 0 && m_registration) {
         m_registration->stopUnasked(failure.detail);
-    else if (isUnexpected)
+    } else if (isUnexpected) {
         reportState(InstanceState::Crashed, failure.detail);
-    else if (!restarts)
+    } else if (!restarts) {
         reportStop();
+    }
 }
 
 void Supervisor::abortStart()

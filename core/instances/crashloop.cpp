@@ -19,6 +19,7 @@ constexpr const char *crashesMember = "nesoi_crashes";
 constexpr size_t crashesInLoop = 3;
 constexpr qint64 minCrashLoopUs = 10'000'000;
 constexpr qint64 maxCrashLoopUs = 600'000'000;
+constexpr qint64 maxSecondCrashUs = 120'000'000;
 constexpr qint64 sameCrashUs = 100'000; ///< A repeated report gives nearly the same time.
 
 std::vector<qint64> crashesIn(const Record &report)
@@ -51,12 +52,23 @@ void passOnCrashes(Document &report, const RecordPointer &previous, qint64 now)
     report = printDocument(report.path, *std::move(object));
 }
 
+qint64 startOfCrashLoop(const Record &report)
+{
+    const std::vector<qint64> times = crashesIn(report);
+    return times.empty() ? 0 : times.front();
+}
+
 qint64 endOfCrashLoop(const Record &report)
 {
     const std::vector<qint64> times = crashesIn(report);
-    if (times.size() < crashesInLoop || times.back() - times.front() > maxCrashLoopUs)
+    if (times.size() < 2)
         return 0;
-    return times.back() + std::max(times.back() - times.front(), minCrashLoopUs);
+    if (times.size() == crashesInLoop && times.back() - times.front() <= maxCrashLoopUs)
+        return times.back() + std::max(times.back() - times.front(), minCrashLoopUs);
+    // A program that crashes late needs long for a third crash. One that crashes at once may only have started too
+    // early.
+    const qint64 gap = times.back() - times.at(times.size() - 2);
+    return gap >= minCrashLoopUs && gap <= maxSecondCrashUs ? times.back() + 2 * gap : 0;
 }
 
 } // namespace nesoi

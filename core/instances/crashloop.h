@@ -15,6 +15,8 @@ namespace nesoi
 /// Adds these times to the report of a state. previous: the one that it replaces; may be null.
 void passOnCrashes(Document &report, const RecordPointer &previous, qint64 now);
 
+/// Returns the time of the first crash that the report remembers, or 0.
+[[nodiscard]] qint64 startOfCrashLoop(const Record &report);
 /// Returns until when the instance counts as crashing again and again, or 0.
 [[nodiscard]] qint64 endOfCrashLoop(const Record &report);
 

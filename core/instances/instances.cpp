@@ -40,26 +40,6 @@ qint64 startTimeoutIn(const RecordPointer &record)
     return std::clamp<qint64>(seconds, 0, maxSeconds) * 1'000'000;
 }
 
-/// Returns a sentence if a live host is not done with the turns of its service.
-QString explainTurn(const Record &host)
-{
-    constexpr std::array<const char *, turnStateNames.size()> sentences{
-        "It waits for its turn.",
-        "A change is held back, because two canaries have refused it.",
-        "It is trying a change.",
-        nullptr,
-        "It has fallen back from a change that had been healthy.",
-        "It is trying a change for the second time.",
-        nullptr,
-        "A change has failed its second trial."};
-    for (const ConfigValue &turn : entriesOf(host, host_attribute::turn)) {
-        const auto state = parseEnumName<TurnState>(turnStateNames, turn.at("state").text);
-        if (const char *sentence = state ? sentences.at(size_t(*state)) : nullptr)
-            return QString::fromLatin1(sentence);
-    }
-    return {};
-}
-
 /// Returns a sentence if the program of a live host had to be killed before its last start.
 QString explainKill(const Record &host)
 {
@@ -150,8 +130,7 @@ QString Instance::reason() const
         return u"Its heartbeats have stopped."_s;
     if (state == InstanceState::Disabled)
         return u"It was taken out of service."_s;
-    const QString turn = explainTurn(*host);
-    return turn.isEmpty() ? explainKill(*host) : turn;
+    return explainKill(*host);
 }
 
 Instance::Conditions Instance::conditions() const

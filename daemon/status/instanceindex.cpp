@@ -12,6 +12,31 @@
 namespace nesoi
 {
 
+namespace
+{
+
+using GroupsByApplication = QHash<ResourcePath, InstanceIndex::Groups>;
+
+const InstanceIndex::Groups &groupsIn(const GroupsByApplication &all, const ResourcePath &application)
+{
+    static const InstanceIndex::Groups none;
+    const auto found = all.find(application);
+    return found == all.end() ? none : *found;
+}
+
+void leaveGroup(GroupsByApplication &all, const ResourcePath &application, const ReportedVersions &versions,
+                const QByteArray &host)
+{
+    InstanceIndex::Groups &groups = all[application];
+    groups[versions].erase(host);
+    if (groups[versions].empty())
+        groups.erase(versions);
+    if (groups.empty())
+        all.remove(application);
+}
+
+} // namespace
+
 QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &host,
                                       const std::optional<Instance> &instance, const ReportedVersions::Map &reported)
 {
@@ -29,12 +54,9 @@ QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &ho
             services.remove(service);
         if (services.isEmpty())
             m_services.remove(application);
-        Groups &groups = m_applications[application];
-        groups[versions].erase(host.text());
-        if (groups[versions].empty())
-            groups.erase(versions);
-        if (groups.empty())
-            m_applications.remove(application);
+        leaveGroup(m_applications, application, versions, host.text());
+        if (versions.turnState == TurnState::Held)
+            leaveGroup(m_absentHeld, application, versions, host.text());
         if (const auto old = m_oldInstances.find(application);
             old != m_oldInstances.end() && old->remove(host.text()) > 0 && old->isEmpty())
             m_oldInstances.erase(old);
@@ -60,6 +82,8 @@ QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &ho
             m_slowHosts[host.text()] = startTimeout;
             m_startTimeouts[application].insert(startTimeout);
         }
+        if (instance->report && versions.turnState == TurnState::Held)
+            m_absentHeld[application][versions].insert(host.text());
         if (!instance->isAlive() || versions.isOnlyWaiting())
             continue;
         m_applications[application][versions].insert(host.text());
@@ -79,9 +103,12 @@ QByteArrayList InstanceIndex::servicesOf(const ResourcePath &application, const 
 
 const InstanceIndex::Groups &InstanceIndex::groupsOf(const ResourcePath &application) const
 {
-    static const Groups none;
-    const auto found = m_applications.find(application);
-    return found == m_applications.end() ? none : *found;
+    return groupsIn(m_applications, application);
+}
+
+const InstanceIndex::Groups &InstanceIndex::absentHeldOf(const ResourcePath &application) const
+{
+    return groupsIn(m_absentHeld, application);
 }
 
 std::vector<ResourcePath> InstanceIndex::applicationsOf(const ResourcePath &host) const

@@ -255,6 +255,7 @@ ResourceChecks::Entries ResourceChecks::checkApplication(const ResourcePath &app
 {
     const RecordPointer record = m_store.findIncludingTombstone(application);
     if (!record) {
+        m_lags.remove(application);
         m_board.setInstances(application.text(), {});
         return checkKeptVersions(application);
     }
@@ -327,10 +328,11 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     qint64 returning = 0; // Overdue hosts that wait for their batch of a rollback
     qint64 overdueSince = m_now;
     std::optional<qint64> heldWith; // The version that instances run from which a restart budget holds this one back.
-    const bool isStuck = areTurnsStuck(application);
+    const qint64 candidate = rollout.endedAt == 0 ? rollout.startedAt : 0;
+    m_lags[path].update(application, candidate, m_instances.groupsOf(path), m_now);
     for (const auto &[versions, hosts] : m_instances.groupsOf(path)) {
         const bool hasCandidate = versions.used != 0 && versions.used == rollout.startedAt;
-        const VersionStatus status = versions.compareWith(&application, rollout.endedAt == 0 ? rollout.startedAt : 0);
+        const VersionStatus status = versions.compareWith(&application, candidate);
         if (versions.used <= counts.version && !versions.confirmed)
             newest = std::max(newest, versions.used);
         if (status == VersionStatus::Candidate) {
@@ -352,19 +354,26 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             counts.outdated += std::ssize(hosts);
             // The host may also have a version that is still on its way to this node.
             const qint64 since = std::max({storedAt, versions.used, hasCandidate ? rollout.endedAt : 0});
-            const std::optional<TurnState> turn = versions.turnFor(application);
-            if (turn && turn != TurnState::Held && !isStuck)
-                continue;
-            late[versions.lateState] += std::ssize(hosts);
-            if (turn == TurnState::Held)
+            const std::optional<qint64> start = findOverdueStart(application, versions, since);
+            if (start || !Lag::isInTurns(versions, application))
+                late[versions.lateState] += std::ssize(hosts);
+            if (versions.turnFor(application) == TurnState::Held)
                 heldWith = versions.used < counts.version ? versions.used : 0;
-            if (versions.lateState != LateState::HeldBack && !isKept(path, versions.used)
-                && hasCome(since + m_instances.startTimeoutOf(path), path)) {
+            if (start) {
                 overdue += std::ssize(hosts);
                 returning += hasCandidate && rollout.base == application.version() ? std::ssize(hosts) : 0;
                 overdueHost = *hosts.begin();
-                overdueSince = std::min(overdueSince, since);
+                overdueSince = std::min(overdueSince, *start);
             }
+        }
+    }
+    if (m_lags[path].isEmpty())
+        m_lags.remove(path);
+    qint64 absent = 0; // A hold matters most if its instances do not serve.
+    for (const auto &[versions, hosts] : m_instances.absentHeldOf(path)) {
+        if (versions.turnFor(application) && versions.used < counts.version) {
+            absent += std::ssize(hosts);
+            heldWith = versions.used;
         }
     }
     if (counts.workingVersion == 0)
@@ -383,8 +392,11 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             details[u"policy"] = QString::fromLatin1(policy->name);
         entries.push_back({StatusType::ApplicationDeleted, path.text(), details, counts.version});
     }
-    if (counts.refused > 0 || heldWith)
-        entries.push_back(describeRefusal(application, refusingHost, counts, late[LateState::HeldBack], suspected));
+    if (counts.refused > 0 || heldWith) {
+        const qint64 heldBack = late[LateState::HeldBack] + absent;
+        entries.push_back(describeRefusal(application, refusingHost, counts, heldBack, suspected));
+        entries.back().details[u"instances"] = counts.total() + absent;
+    }
     if (overdue == 0)
         return entries;
     StatusEntry &outdated = entries.emplace_back(StatusEntry{
@@ -402,23 +414,21 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     return entries;
 }
 
-/// Returns whether instances wait for their turn under a restart budget, and none has got through for a long time.
-bool ResourceChecks::areTurnsStuck(const Record &application)
+/// Returns since when outdated instances have been behind, if that is too long. since: when they could first have got
+/// the stored version.
+std::optional<qint64> ResourceChecks::findOverdueStart(const Record &application, const ReportedVersions &versions,
+                                                       qint64 since)
 {
     const ResourcePath path = application.path();
-    TurnProgress present{.version = application.time.toMicroseconds(), .at = m_now};
-    bool isAnyQueued = false;
-    for (const auto &[versions, hosts] : m_instances.groupsOf(path)) {
-        if (versions.used == present.version)
-            present.passed += std::ssize(hosts);
-        else if (versions.turnFor(application))
-            isAnyQueued = true;
-    }
-    const TurnProgress last = m_turns.take(path);
-    if (!isAnyQueued)
-        return false;
-    m_turns[path] = last.version == present.version && last.passed >= present.passed ? last : present;
-    return hasCome(m_turns[path].at + startsUntilTurnsAreStuck * m_instances.startTimeoutOf(path), path);
+    if (versions.lateState == LateState::HeldBack || isKept(path, versions.used))
+        return std::nullopt;
+    const Lag &lag = m_lags[path];
+    const qint64 start = m_instances.startTimeoutOf(path);
+    const qint64 patience = startsUntilTurnsAreStuck * start;
+    if (const auto backlog = lag.backlogOf(versions.used); backlog && hasCome(backlog->noticedAt + patience, path))
+        return backlog->version;
+    const bool isMoving = Lag::isInTurns(versions, application) && !hasCome(lag.progressAt() + patience, path);
+    return !isMoving && hasCome(since + start, path) ? std::optional(since) : std::nullopt;
 }
 
 /// host: empty if all that have refused it have left. heldBack, suspected: numbers of instances.
@@ -438,13 +448,14 @@ StatusEntry ResourceChecks::describeRefusal(const Record &application, const QBy
     for (auto field = failure.begin(); field != failure.end(); ++field)
         entry.details[field.key()] = *field;
     entry.details[u"count"] = isOfWrite ? counts.unwritable : counts.blaming();
-    entry.details[u"instances"] = counts.total();
     if (heldBack > 0)
         entry.specify(isOfWrite ? HeldInSiteWriteFailing : HeldInSite, u"held_back", heldBack);
-    if (counts.isHeld)
+    if (counts.isHeld) {
         entry.specify(isOfWrite ? HeldWriteFailing : Held, u"restart_budget");
-    else if (heldBack == 0 && suspected > 0 && suspected == counts.blaming())
+        entry.details[u"stored_version"] = QString::fromLatin1(application.time.toUpdatedAt());
+    } else if (heldBack == 0 && suspected > 0 && suspected == counts.blaming()) {
         entry.specify(SecondTrial, u"suspected");
+    }
     return entry;
 }
 

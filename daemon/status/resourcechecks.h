@@ -5,6 +5,7 @@
 
 #include "live/serviceindex.h"
 #include "status/instanceindex.h"
+#include "status/lag.h"
 #include "status/servicechecks.h"
 #include "status/statusboard.h"
 
@@ -39,13 +40,6 @@ private:
         std::optional<StatusEntry> bypass{}; ///< Set if it is urgent.
     };
 
-    /// How far the turns for the stored version of an application have come.
-    struct TurnProgress {
-        qint64 version = 0;
-        qint64 passed = 0; ///< The highest number of instances that have run it.
-        qint64 at = 0;
-    };
-
     void note(const ResourcePath &path, QSet<ResourcePath> &subjects);
     void noteInstance(const ResourcePath &host, QSet<ResourcePath> &subjects);
     void noteRollout(const ResourcePath &path);
@@ -56,7 +50,8 @@ private:
 
     [[nodiscard]] Entries checkApplication(const ResourcePath &application);
     [[nodiscard]] Entries checkInstances(const Record &application, const RolloutFacts &rollout);
-    [[nodiscard]] bool areTurnsStuck(const Record &application);
+    [[nodiscard]] std::optional<qint64> findOverdueStart(const Record &application, const ReportedVersions &versions,
+                                                         qint64 since);
     [[nodiscard]] StatusEntry describeRefusal(const Record &application, const QByteArray &host,
                                               const InstanceCounts &counts, qint64 heldBack, qint64 suspected);
     [[nodiscard]] Entries checkBypasses(const Record &application, const RolloutFacts &rollout);
@@ -83,7 +78,7 @@ private:
     QHash<ResourcePath, RolloutFacts> m_rollouts; ///< By application.
     QHash<ResourcePath, RolloutFacts> m_failedProposals; ///< By application.
     QHash<ResourcePath, InstanceIndex::FilePatchNames> m_filePatches; ///< Of files that are not JSON.
-    QHash<ResourcePath, TurnProgress> m_turns; ///< Of the applications whose instances wait for a restart budget.
+    QHash<ResourcePath, Lag> m_lags; ///< Of the applications with outdated instances.
     QHash<ResourcePath, qint64> m_nextChecks;
     std::set<std::pair<qint64, ResourcePath>> m_schedule; ///< The same, ordered by time.
 };

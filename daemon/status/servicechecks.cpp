@@ -23,17 +23,30 @@ namespace
 {
 
 constexpr qint64 unhealthyAfterUs = 30'000'000; ///< The time that a program gets to start.
+constexpr qint64 sameOutageUs = 15'000'000; ///< As in Doubts, which tells these instances to keep their version.
 
 /// Returns the time before which a failure belongs to an outage that an earlier version has not cured, or 0.
 qint64 endOfExcusedOutages(const std::vector<const TroubleIndex::Trouble *> &troubles)
 {
-    constexpr qint64 sameOutageUs = 15'000'000; // As in Doubts, which tells these instances to keep their version.
     qint64 end = 0;
     for (const TroubleIndex::Trouble *trouble : troubles) {
         if (trouble->outage->isExcused)
             end = std::max(end, trouble->outage->since + sameOutageUs);
     }
     return end;
+}
+
+/// Returns the same for each stored version without which instances have failed.
+std::map<const Record *, qint64> endsOfOutagesWithout(const std::vector<const TroubleIndex::Trouble *> &troubles)
+{
+    std::map<const Record *, qint64> ends;
+    for (const TroubleIndex::Trouble *trouble : troubles) {
+        if (trouble->action && trouble->action->withheld && trouble->outage->isFailure) {
+            qint64 &end = ends[trouble->action->withheld.data()];
+            end = std::max(end, trouble->outage->since + sameOutageUs);
+        }
+    }
+    return ends;
 }
 
 } // namespace
@@ -81,6 +94,8 @@ ServiceChecks::Entries ServiceChecks::check(const ResourcePath &service, qint64 
          {checkHealth(service, counts, troubles), checkDeparture(service, counts), checkHosts(service, counts),
           checkAbsences(service, counts, troubles), checkConditions(service, counts, troubles), checkReturn(service)})
         entries.insert(entries.end(), some.begin(), some.end());
+    if (entries.empty() && counts.total() == 0)
+        entries = checkStart(service, troubles);
     if (troubles.empty() && !m_departures.contains(service))
         m_inTrouble.remove(service.text());
     else
@@ -114,7 +129,9 @@ ServiceChecks::Entries ServiceChecks::checkDeparture(const ResourcePath &service
         m_departures.remove(service);
         return {};
     }
-    if (state == InstanceState::Stopped) // A stop proves nothing about a change.
+    // A stop proves nothing about a change, and neither does a failure without it.
+    const TroubleIndex::Trouble *trouble = host ? m_troubles.find(*host) : nullptr;
+    if (state == InstanceState::Stopped || (trouble && trouble->action && trouble->action->withheld == change))
         change.reset();
     if (counts.total() > 0 || state == InstanceState::Restarting || state == InstanceState::Starting)
         return {};
@@ -224,6 +241,29 @@ ServiceChecks::Entries ServiceChecks::checkHealth(const ResourcePath &service, c
     return {entry};
 }
 
+/// For a service without hosts and other entries. Its start is worth a word if it has just served.
+ServiceChecks::Entries ServiceChecks::checkStart(const ResourcePath &service, const Troubles &troubles)
+{
+    constexpr qint64 shortStartUs = 10'000'000;
+    constexpr qint64 justServedUs = 300'000'000;
+    qint64 servedUntil = 0;
+    Troubles starting;
+    for (const TroubleIndex::Trouble *trouble : troubles) {
+        const Instance &instance = trouble->instance;
+        if (const RecordPointer host = m_store.findIncludingTombstone(instance.path); host && mayBeCrash(*host))
+            servedUntil = std::max(servedUntil, host->time.toMicroseconds());
+        if (instance.state == InstanceState::Starting || instance.state == InstanceState::Restarting)
+            starting.push_back(trouble);
+    }
+    const auto follows = [&](const auto *one) { return one->instance.since < servedUntil + justServedUs; };
+    if (std::ranges::none_of(starting, follows) || !m_hasCome(servedUntil + shortStartUs, service))
+        return {};
+    StatusEntry entry{
+        StatusType::ServiceStarting, service.text(), {{u"instances"_s, qint64(starting.size())}}, servedUntil};
+    describeAction(entry, starting);
+    return {entry};
+}
+
 bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown, bool isReplaced)
 {
     if (!trouble.outage)
@@ -231,6 +271,8 @@ bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown,
     const Instance &instance = trouble.instance;
     const ResourcePath service = instance.path.collection();
     const auto hasLasted = [&](qint64 time) { return m_hasCome(instance.since + time, service); };
+    if (trouble.outage->beganInCrashLoop && !isDown) // `health-flapping` stands for it, also while it is up.
+        return !isReplaced && m_hasCome(trouble.outage->since + unhealthyAfterUs, service);
     if (trouble.outage->isFailure)
         return !isReplaced || !hasLasted(unhealthyAfterUs);
     if (instance.state == InstanceState::Waiting)
@@ -239,16 +281,19 @@ bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown,
     return isDown && hasLasted(startTimeout > Rollout::defaultTimeout ? startTimeout : unhealthyAfterUs);
 }
 
-/// Names the most frequent failure, and the latest change that came just before one. troubles: at least one.
+/// Names the most frequent failure, what Nesoi has done, and the latest change that came just before a failure.
+/// troubles: at least one.
 void ServiceChecks::describeFailures(StatusEntry &entry, const Troubles &troubles, bool isDown)
 {
     std::map<QStringView, Troubles> byDetail;
     const qint64 excusedUntil = endOfExcusedOutages(troubles);
+    std::map<const Record *, qint64> failedWithout = endsOfOutagesWithout(troubles);
     RecordPointer change;
     for (const TroubleIndex::Trouble *trouble : troubles) {
         const TroubleIndex::Outage &outage = *trouble->outage;
         byDetail[outage.detail].push_back(trouble);
-        if (!outage.change || outage.since < excusedUntil || (change && outage.change->time <= change->time))
+        if (!outage.change || outage.since < std::max(excusedUntil, failedWithout[outage.change.data()])
+            || (change && outage.change->time <= change->time))
             continue;
         // A crashed instance has not tried the later version with which others serve.
         if (isDown || outage.state != InstanceState::Crashed || m_store.find(outage.change->path()) == outage.change)
@@ -266,6 +311,36 @@ void ServiceChecks::describeFailures(StatusEntry &entry, const Troubles &trouble
     entry.details[u"instance"] = QString::fromLatin1(example.instance.path.text());
     if (example.wait && !change)
         describeWait(entry, *example.wait);
+    describeAction(entry, troubles);
+}
+
+void ServiceChecks::describeAction(StatusEntry &entry, const Troubles &troubles) const
+{
+    const ActionOnInstance *main = nullptr;
+    for (const TroubleIndex::Trouble *trouble : troubles) {
+        const std::optional<ActionOnInstance> &action = trouble->action;
+        const bool isStale = action && action->withheld && action->withheld != m_store.find(action->withheld->path());
+        // An instance that only needs time does not lack a version.
+        const bool matters = action && !isStale && (trouble->outage->isFailure || !isWithholding(action->cause));
+        if (matters && (!main || action->cause < main->cause))
+            main = &*action;
+    }
+    if (!main)
+        return;
+    entry.details[u"action"] = QString::fromLatin1(QByteArrayView(instanceActionNames.at(size_t(main->cause))));
+    const QString application = main->application ? QString::fromLatin1(main->application->text()) : QString();
+    // An entry can be hidden in part for only one application.
+    if (application.isEmpty() || entry.details.value(u"application").toString(application) != application)
+        return;
+    entry.details[u"action_application"] = application;
+    // While other instances serve, the earlier version works.
+    if (entry.type != StatusType::ServiceUnhealthy || !isWithholding(main->cause)
+        || entry.details.contains(u"application") || entry.details.contains(u"wait_cause"))
+        return;
+    entry.specify(StatusSituation::VersionWithheld, u"stored_version",
+                  QString::fromLatin1(main->withheld->time.toUpdatedAt()));
+    if (const PolicyPointer policy = m_store.policyOf(*main->application))
+        entry.details[u"policy"] = QString::fromLatin1(policy->name);
 }
 
 void ServiceChecks::describeWait(StatusEntry &entry, const TroubleIndex::Wait &wait) const
@@ -291,6 +366,7 @@ ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &servic
 {
     Entries entries;
     std::map<StatusType, qint64> numbers;
+    RecordPointer change; // The latest one after which a program has kept crashing
     for (const TroubleIndex::Trouble *trouble : troubles) {
         const Instance &instance = trouble->instance;
         const QString host = QString::fromLatin1(instance.path.text());
@@ -298,6 +374,9 @@ ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &servic
             if (condition == InstanceCondition::HealthFlapping && instance.crashLoopEnd
                 && m_hasCome(*instance.crashLoopEnd, service))
                 continue;
+            if (const RecordPointer &own = trouble->changeBeforeCrashes;
+                own && condition == InstanceCondition::HealthFlapping && (!change || change->time < own->time))
+                change = own;
             const StatusType type = parseStatusType(instanceConditionNames.at(size_t(condition))).value();
             if (++numbers[type] == 1)
                 entries.push_back({type, service.text(), {{u"host"_s, host}, {u"detail"_s, sentence}}});
@@ -310,6 +389,10 @@ ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &servic
     const auto isUnlisted = [](const auto *one) { return !one->instance.host && one->outage; };
     const qint64 instances = counts.total() + std::ranges::count_if(troubles, isUnlisted);
     for (StatusEntry &entry : entries) {
+        const bool hasSuspect = change && entry.type == StatusType::HealthFlapping;
+        const QJsonObject blamed = hasSuspect ? m_suspects.blameFailure(*change, false) : QJsonObject();
+        for (auto field = blamed.begin(); field != blamed.end(); ++field)
+            entry.specify(StatusSituation::AfterChange, field.key(), *field);
         entry.details[u"count"] = numbers[entry.type];
         entry.details[u"instances"] = std::max(numbers[entry.type], instances);
     }

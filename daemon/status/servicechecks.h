@@ -61,8 +61,10 @@ private:
     [[nodiscard]] Entries checkDeparture(const ResourcePath &service, const ServiceIndex::Counts &counts);
     [[nodiscard]] Entries checkHealth(const ResourcePath &service, const ServiceIndex::Counts &counts,
                                       Troubles troubles);
+    [[nodiscard]] Entries checkStart(const ResourcePath &service, const Troubles &troubles);
     [[nodiscard]] bool isFailing(const TroubleIndex::Trouble &trouble, bool isDown, bool isReplaced);
     void describeFailures(StatusEntry &entry, const Troubles &troubles, bool isDown);
+    void describeAction(StatusEntry &entry, const Troubles &troubles) const;
     void describeWait(StatusEntry &entry, const TroubleIndex::Wait &wait) const;
     [[nodiscard]] Entries checkConditions(const ResourcePath &service, const ServiceIndex::Counts &counts,
                                           const Troubles &troubles);

@@ -23,9 +23,11 @@ StatusBoard::Row printStatusRow(StatusEntry entry)
         entry.situation = traitsOf(entry.situation).withoutRelated.value_or(entry.situation);
         row.textWithoutRelated = entry.print();
     };
-    // No entry has more than one of these.
-    hide(u"host", {u"cause", u"subcause", u"detail", u"exit_code"});
+    // No entry names more than one resource in these.
+    if (!entry.path.startsWith("/srv/")) // Those who see the entry of a service may read its hosts.
+        hide(u"host", {u"cause", u"subcause", u"detail", u"exit_code"});
     hide(u"application", {u"changed_at", u"by", u"reason", u"working_version", u"policy", u"deleted_at"});
+    hide(u"action_application", {u"stored_version", u"policy"});
     hide(u"token", {u"issuer"});
     return row;
 }

@@ -3,6 +3,8 @@
 
 #include "status/statusentry.h"
 
+#include "common/api/instances/instanceaction.h"
+#include "common/text/names.h"
 #include "common/text/versionname.h"
 #include "common/values/jsonsyntax.h"
 #include "resource/canonicaljson.h"
@@ -24,7 +26,7 @@ namespace nesoi
 namespace
 {
 
-constexpr const char *unhealthySummary = "{healthy} of {instances} healthy: {detail}.";
+constexpr const char *unhealthySummary = "{healthy} of {instances} healthy: {detail}.{action_sentence}";
 constexpr const char *unhealthyAdvice
     = "See nesoi instances {path}. Read the logs of these instances, and check the services that they depend on.";
 constexpr const char *absentVoterAdvice
@@ -39,9 +41,21 @@ constexpr const char *writeAdvice = "See nesoi instances {path}. Check the disks
                                     "The instances keep trying to write the file.";
 constexpr const char *asUsual = "{usual}";
 
+/// For each InstanceAction. %1 is its application.
+constexpr std::array<const char *, instanceActionNames.size()> actionSentences{
+    " Nesoi holds a change of %1 back from failing instances.",
+    " Nesoi has not given a change of %1 to failing instances, because they wait for their turn.",
+    " Nesoi withholds a change of %1 from failing instances, because they have refused it.",
+    " Nesoi tries a change of %1 on instances that are not healthy with the earlier version.",
+    " Nesoi has made instances fall back from a change of %1.",
+    " Nesoi has returned instances to the earlier version of %1.",
+    " Nesoi has given instances the rollout of %1.",
+    " Nesoi has restarted or reloaded instances for a change of %1.",
+    " Nesoi has restarted or reloaded instances for new hosts in a template."};
+
 /// In these sentences, {usual} is the sentence of the entry's type, {path} the path, {name} its last segment, and any
 /// other word in braces a detail. {emergency} and {rollout} are the options that a protected application needs.
-/// {way_back} leads to a version that works.
+/// {way_back} leads to a version that works, and {action_sentence} says what Nesoi has done to the instances.
 struct StatusWording {
     std::variant<StatusType, StatusSituation> key;
     const char *summary;
@@ -159,6 +173,8 @@ constexpr auto statusTable = [] {
          "See nesoi instances {path}. Read the logs of these instances, or delete the hosts that are gone for good."},
         {WebHookFailing, "The receiver does not accept its notifications.",
          "See nesoi get {path}/deliveries. Fix the receiver and send a test, or delete the web-hook."},
+        {ServiceStarting, "No instance serves, because all are restarting or starting.{action_sentence}",
+         "Follow it with nesoi instances {path}. With a second instance and a restart budget, the service stays up."},
         {RolloutWaiting, "A change is waiting to start, with {approved} of {approvals} approvals.",
          "Review it with nesoi approve {path}, or end it with nesoi reject {path} --reason TEXT."},
         {RolloutRunning, "A rollout is in step {step} of {steps}.", "Follow it with nesoi rollout {path}."},
@@ -179,6 +195,10 @@ constexpr auto statusTable = [] {
         {CrashedAfterChange, afterChangeSummary,
          "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
          "{working_name}{emergency}, and start the instances again."},
+        {VersionWithheld, asUsual,
+         "See nesoi instances {path} --diff. If they need that change, give it to all of them with nesoi undo "
+         "{action_application} {stored_name} --emergency --reason TEXT. Otherwise read their logs, and check the "
+         "services that they depend on. Start those again that have crashed."},
         {ApplicationMissing, asUsual,
          "Create the application with nesoi put {application}/config FILE{emergency}, or correct --app of these "
          "instances."},
@@ -206,13 +226,15 @@ constexpr auto statusTable = [] {
         {SecondTrial, asUsual,
          "The version had been healthy, so it gets a second trial automatically. Follow it with nesoi instances "
          "{path}."},
-        {Held, heldSummary, asUsual},
+        {Held, heldSummary,
+         "{way_back}. If the cause lay elsewhere, give the current version to all instances at once with nesoi undo "
+         "{path} {stored_name} --emergency --reason TEXT."},
         {HeldWriteFailing, heldSummary, writeAdvice},
         {HeldInSite, heldInSiteSummary, asUsual},
         {HeldInSiteWriteFailing, heldInSiteSummary, writeAdvice},
         {CatchingUp, asUsual,
-         "They catch up in turns, after a rollout with waves or under a restart budget. If this lasts, read their "
-         "logs."},
+         "They catch up in turns, after a rollout with waves or under a restart budget. If this lasts, see nesoi "
+         "instances {path}, and read their logs."},
         {Returning, asUsual,
          "See nesoi instances {path}. A rollback goes in batches, and waits up to its timeout for each instance that "
          "is down. If this lasts longer, read their logs."},
@@ -271,8 +293,15 @@ QString fillSentence(const char *sentence, const char *usual, const StatusEntry 
     QJsonObject values = entry.details;
     values[u"path"] = QString::fromLatin1(entry.path);
     values[u"name"] = QString::fromLatin1(entry.path).section(u'/', -1);
-    if (const auto working = parseMoment(entry.details[u"working_version"].toString().toLatin1()))
-        values[u"working_name"] = QString::fromStdString(shortVersionName(*working));
+    for (const QString &kind : {u"working"_s, u"stored"_s}) {
+        if (const auto version = parseMoment(entry.details[QString(kind + u"_version"_s)].toString().toLatin1()))
+            values[QString(kind + u"_name"_s)] = QString::fromStdString(shortVersionName(*version));
+    }
+    if (const auto action
+        = parseEnumName<InstanceAction>(instanceActionNames, entry.details[u"action"].toString().toStdString()))
+        values[u"action_sentence"]
+            = QString::fromLatin1(actionSentences.at(size_t(*action)))
+                  .replace("%1"_L1, entry.details[u"action_application"].toString(u"an application"_s));
     if (entry.details.contains(u"policy")) {
         values[u"emergency"] = u" --emergency --reason TEXT"_s;
         values[u"rollout"] = u" --rollout"_s;

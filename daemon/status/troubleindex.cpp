@@ -3,9 +3,8 @@
 
 #include "status/troubleindex.h"
 
-#include "common/api/instances/hostattributes.h"
 #include "common/api/instances/instancestate.h"
-#include "common/text/names.h"
+#include "instances/crashloop.h"
 #include "resource/statusrecords.h"
 #include "resource/token.h"
 #include "rollout/records/recordmembers.h"
@@ -22,12 +21,6 @@ QByteArray tokenOfInstance(const Instance &instance)
     return tokenNameOf(instance.host->client()).toByteArray();
 }
 
-std::optional<DoubtState> doubtOf(const Instance &instance)
-{
-    return parseEnumName<DoubtState>(doubtStateNames,
-                                     asStd(plainStringIn(instance.attributes().body(), host_attribute::doubt)));
-}
-
 /// isStuck: it has a TroubleIndex::Wait.
 TroubleIndex::Outage outageOf(const Instance &instance, bool isStuck,
                               const std::optional<TroubleIndex::Outage> &earlier)
@@ -37,6 +30,8 @@ TroubleIndex::Outage outageOf(const Instance &instance, bool isStuck,
     if (instance.state != InstanceState::Unhealthy && outage.detail.endsWith(u'.'))
         outage.detail.chop(1);
     outage.isExcused = doubtOf(instance) == DoubtState::Excused;
+    outage.beganInCrashLoop = instance.state == InstanceState::Crashed && instance.crashLoopEnd
+        && (!earlier || !earlier->isFailure || earlier->beganInCrashLoop);
     if (!earlier || !earlier->isFailure)
         return outage;
     if (!outage.isFailure)
@@ -68,6 +63,11 @@ void TroubleIndex::put(const ResourcePath &host, const std::optional<Instance> &
     }
     if (instance) {
         Trouble trouble = examine(*instance, reported, before ? before.mapped().outage : std::nullopt);
+        if (instance->crashLoopEnd) {
+            const bool continues = before && before.mapped().instance.crashLoopEnd >= instance->since;
+            trouble.changeBeforeCrashes
+                = continues ? before.mapped().changeBeforeCrashes : findChangeBeforeCrashes(*instance, reported);
+        }
         if (instance->report || instance->tokenRefusal || trouble.wait || !trouble.conditions.empty())
             troubles.emplace(host.text(), std::move(trouble));
         if (instance->tokenRefusal)
@@ -89,6 +89,7 @@ TroubleIndex::Trouble TroubleIndex::examine(const Instance &instance, const Repo
     if (!instance.report || instance.state == InstanceState::Stopped)
         return trouble;
 
+    trouble.action = mainActionOn(m_store, instance, reported);
     Outage &outage = trouble.outage.emplace(outageOf(instance, trouble.wait.has_value(), earlier));
     for (const auto &[application, versions] : reported) {
         if (!instance.mayRead(m_store, application))
@@ -102,6 +103,20 @@ TroubleIndex::Trouble TroubleIndex::examine(const Instance &instance, const Repo
             outage.change = laterSuspect(outage.change, stored, stored->time.toMicroseconds());
     }
     return trouble;
+}
+
+RecordPointer TroubleIndex::findChangeBeforeCrashes(const Instance &instance,
+                                                    const ReportedVersions::Map &reported) const
+{
+    const RecordPointer report = m_store.find(instance.path.part(ResourceKind::Health));
+    const qint64 start = report ? startOfCrashLoop(*report) : 0;
+    RecordPointer change;
+    for (const auto &[application, versions] : reported) {
+        const RecordPointer stored = m_store.find(application);
+        if (stored && versions.used == stored->time.toMicroseconds() && instance.mayRead(m_store, application))
+            change = laterSuspect(change, stored, start);
+    }
+    return change;
 }
 
 void TroubleIndex::noteNewHost(const Record &host)
@@ -145,11 +160,17 @@ const TroubleIndex::Service &TroubleIndex::of(const ResourcePath &service) const
     return found == m_services.end() ? none : *found;
 }
 
-std::optional<InstanceState> TroubleIndex::stateOf(const ResourcePath &host) const
+const TroubleIndex::Trouble *TroubleIndex::find(const ResourcePath &host) const
 {
     const auto &troubles = of(host.collection()).troubles;
     const auto found = troubles.find(host.text());
-    return found == troubles.end() ? std::nullopt : std::optional(found->second.instance.state);
+    return found == troubles.end() ? nullptr : &found->second;
+}
+
+std::optional<InstanceState> TroubleIndex::stateOf(const ResourcePath &host) const
+{
+    const Trouble *trouble = find(host);
+    return trouble ? std::optional(trouble->instance.state) : std::nullopt;
 }
 
 QSet<ResourcePath> TroubleIndex::hostsRefusedWith(const ResourcePath &token) const

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "instances/instances.h"
+#include "instances/actions.h"
 
 #include <QHash>
 #include <QSet>
@@ -28,6 +28,7 @@ public:
         bool isFailure = false; ///< Otherwise the instance may only need time.
         RecordPointer change{}; ///< The application that the instance got just before; may be null.
         bool isExcused = false; ///< The instance has tried the version before that change, and has failed with it, too.
+        bool beganInCrashLoop = false; ///< The instance has served since its last crash, and is likely to do so again.
     };
 
     struct Wait {
@@ -41,6 +42,8 @@ public:
         QHash<QByteArray, QString> versions{}; ///< UnhealthyInstance::versions
         std::optional<Outage> outage{};
         std::optional<Wait> wait{}; ///< Only for a cause that does not pass by itself.
+        std::optional<ActionOnInstance> action{}; ///< Only with an outage.
+        RecordPointer changeBeforeCrashes{}; ///< Like Outage::change, but for as long as it keeps crashing.
     };
 
     struct Service {
@@ -57,12 +60,15 @@ public:
     void noteNewHost(const Record &host);
 
     [[nodiscard]] const Service &of(const ResourcePath &service) const;
+    [[nodiscard]] const Trouble *find(const ResourcePath &host) const; ///< May return null.
     [[nodiscard]] std::optional<InstanceState> stateOf(const ResourcePath &host) const;
     [[nodiscard]] QSet<ResourcePath> hostsRefusedWith(const ResourcePath &token) const;
 
 private:
     [[nodiscard]] Trouble examine(const Instance &instance, const ReportedVersions::Map &reported,
                                   const std::optional<Outage> &earlier) const;
+    [[nodiscard]] RecordPointer findChangeBeforeCrashes(const Instance &instance,
+                                                        const ReportedVersions::Map &reported) const;
 
     const Store &m_store;
     QHash<ResourcePath, Service> m_services; ///< Each has troubles.

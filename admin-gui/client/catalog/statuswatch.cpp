@@ -22,7 +22,7 @@ namespace
 ConfigValue valueOfEntry(const AttentionEntry &entry)
 {
     ConfigValue details{ConfigValue::Type::Object};
-    for (const char *name : {"application", "obstacle"}) {
+    for (const char *name : {"application", "action_application", "obstacle"}) {
         if (const QJsonValue text = entry.details[QLatin1StringView(name)]; text.isString())
             details.set(name, ConfigValue::string(text.toString().toStdString()));
     }

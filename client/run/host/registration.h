@@ -6,6 +6,8 @@
 #include "base/document.h"
 #include "base/offer.h"
 #include "common/api/turns/turnplace.h"
+#include "common/api/instances/instanceaction.h"
+#include "common/api/instances/instancestate.h"
 #include "net/nodes.h"
 #include "run/host/healthcheck.h"
 #include "run/host/healthreporter.h"
@@ -36,6 +38,13 @@ struct HostOptions {
 };
 
 using WaitCauses = std::map<std::string, WaitCause>; ///< By the paths of their applications
+
+/// Why the program was restarted or reloaded.
+struct LastAction {
+    InstanceAction cause = InstanceAction::Change;
+    std::string application{}; ///< Its path; may be empty.
+    bool isRestart = false;
+};
 
 /// What a host says about the applications and the files, apart from `using`.
 struct HostNotes {
@@ -104,6 +113,8 @@ public:
     /// Adds a sentence about the program's stop to the reasons of all reports, until a health check passes. The host
     /// then has it in the attribute `nesoi_killed`. It may be empty.
     void describeStop(std::string remark);
+    /// Sets the attribute `nesoi_action` of the reports.
+    void setAction(std::optional<LastAction> action);
 
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
     void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }
@@ -166,6 +177,7 @@ private:
     bool m_isTrial = false;
     std::string m_trialId;
     HostNotes m_notes;
+    std::optional<LastAction> m_action;
     std::string m_lastStop; ///< See describeStop().
     std::optional<HeartbeatObserver> m_observer;
     CheckObserver m_checkObserver;

@@ -5,7 +5,7 @@
 
 #include "common/api/instances/hostattributes.h"
 #include "common/values/jsonsyntax.h"
-#include "instances/instances.h"
+#include "instances/actions.h"
 #include "resource/statusrecords.h"
 #include "rest/handlers/statuslisthandler.h"
 #include "rest/jsontext.h"
@@ -167,8 +167,10 @@ QJsonObject InstanceList::describe(const Instance &instance)
     for (const auto &[condition, sentence] : instance.conditions())
         conditions[nameAmong(instanceConditionNames, condition)] = sentence;
     QJsonObject applications;
-    for (const auto &[application, versions] : ReportedVersions::parse(instance.attributes())) {
-        if (mayRead(m_read.access, application.text()))
+    const ReportedVersions::Map reported = ReportedVersions::parse(instance.attributes());
+    const auto mayName = [this](const ResourcePath &path) { return mayRead(m_read.access, path.text()); };
+    for (const auto &[application, versions] : reported) {
+        if (mayName(application))
             applications[QString::fromLatin1(application.text())] = describeUse(instance, application, versions);
     }
     const auto addToUse = [&applications](const std::string &application, QStringView key, const QJsonValue &value) {
@@ -187,7 +189,7 @@ QJsonObject InstanceList::describe(const Instance &instance)
     return {{u"host"_s, QString::fromLatin1(instance.path.text())},
             {u"state"_s, nameAmong(instanceStateNames, instance.state)},
             {u"since"_s, QString::fromLatin1(momentText(instance.since))},
-            {u"reason"_s, instance.reason()},
+            {u"reason"_s, explainInstance(instance, reported, mayName)},
             {u"labels"_s, labels},
             {u"out_of_service"_s, instance.isOutOfService},
             {u"conditions"_s, conditions},
@@ -208,6 +210,8 @@ QJsonObject InstanceList::describeUse(const Instance &instance, const ResourcePa
     addVersion(u"version", versions.used);
     addVersion(u"confirmed_version", versions.confirmed.value_or(0));
     addVersion(u"stored_version", stored ? stored->time.toMicroseconds() : 0);
+    if (stored && isRetrying(instance, *stored, versions))
+        use[u"retry"] = true;
     if (versions.waitCause)
         use[u"waiting"] = nameAmong(waitCauseNames, *versions.waitCause);
     return use;

@@ -10,24 +10,7 @@ from support.needs import needs
 from support.patience import eventually
 from support.versions import short_name
 
-from .statussetup import StatusTest, by_type
-
-
-class InstanceTest(StatusTest):
-    def report(self, host, state, client="admin", status=201, **more):
-        self.ask(client, status, "PUT", f"/srv/{host}/health", {"nesoi_state": state, "reason": "So it is."} | more)
-
-    def serve(self, host, **more):
-        self.node.put(f"/srv/{host}", {"endpoints": {}, "ttl": 300, "reap": 300} | more)
-
-    def change(self, value):
-        return self.node.put("/app/mail", {"config": value})["updated_at"]
-
-    def instances(self, path, client="admin"):
-        return self.ask(client, 200, "GET", f"/instances?path={path}").json()
-
-    def entries(self):
-        return by_type(self.node.get("/status"))
+from .statussetup import InstanceTest
 
 
 class States(InstanceTest):

@@ -30,7 +30,7 @@ class SlowStarts(StartTest):
 
         eventually("the instance serves", serves)
         self.assertEqual(states - {"serving"}, {"starting"})
-        self.assertEqual(problems - {"service-empty"}, set())
+        self.assertEqual(problems - {"service-starting"}, set())
         self.assertNotIn("refused", client.output())
 
     def test_the_start_time_is_remembered_across_a_deploy(self):

@@ -58,5 +58,6 @@ class HealthReports(PolicyTest):
         client.await_output("is registered")
         self.node.put("/app/mail", {"config": "bad"})
         self.await_summary("0 of 1 healthy: The --check-command failed with exit code 1. "
+                           "Nesoi has restarted or reloaded instances for a change of /app/mail. "
                            "Just before, /app/mail was changed.")
         self.assertNotIn("hunter2", str(self.node.get("/status?path=/srv/mail")))

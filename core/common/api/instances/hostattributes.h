@@ -33,6 +33,7 @@ inline constexpr const char *doubt = "nesoi_doubt"; ///< A DoubtState
 inline constexpr const char *fallback = "nesoi_fallback"; ///< Versions with secrets to which it may still fall back
 inline constexpr const char *interrupted = "nesoi_interrupted"; ///< It has served until a restart; only in reports.
 inline constexpr const char *startTimeout = "nesoi_start_timeout"; ///< How many seconds its restart may take
+inline constexpr const char *action = "nesoi_action"; ///< Why the program was restarted or reloaded; only in reports.
 inline constexpr const char *killed = "nesoi_killed"; ///< A sentence if its last restart has needed a kill
 inline constexpr const char *unproven = "nesoi_unproven";
 inline constexpr const char *waiting = "nesoi_waiting"; ///< A WaitCause for each application

@@ -39,8 +39,10 @@ std::vector<StatusProblem> findStatusProblems(const ConfigValue &status)
     for (const char *list : {"related", "entries"}) {
         for (const ConfigValue &entry : status.at(list).children) {
             entries.push_back(&entry);
-            if (const ConfigValue *application = entry.at("details").find("application"))
-                blamed.try_emplace(entry.at("path").text, application->text);
+            for (const char *key : {"application", "action_application"}) {
+                if (const ConfigValue *application = entry.at("details").find(key))
+                    blamed.try_emplace(entry.at("path").text, application->text);
+            }
         }
     }
     std::ranges::stable_partition(entries,
