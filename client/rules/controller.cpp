@@ -104,10 +104,10 @@ std::chrono::seconds Controller::observePlace(Ledger &ledger, const TurnPlace &p
     if (m_scout && scoutedLedger() == &ledger)
         observeScoutAdvice(place.scoutAdvice, now);
     const bool hasWaited = !ledger.awaitedVersion().empty();
-    // A latecomer that has left discovery loses nothing by a restart. Nor does a service in which all are starting.
+    // A latecomer that has left discovery loses nothing by a restart. Nor does a program that starts anyway.
     const TurnReason reason = ledger.turn().reason();
-    const bool isFree
-        = reason == TurnReason::Waves || (reason == TurnReason::Budget && place.isServiceDown && m_trial.isStarting());
+    const bool startsAnyway = m_trial.isStarting() && (place.isServiceDown || place.mayStartWithIt);
+    const bool isFree = reason == TurnReason::Waves || (reason == TurnReason::Budget && startsAnyway);
     ledger.observePlace(place, isFree && !isHealthy(), now);
     for (Ledger &other : m_ledgers) {
         if (hasWaited && ledger.awaitedVersion().empty())
@@ -186,8 +186,9 @@ bool Controller::awaitsTurnForHosts(Time now)
 {
     const auto hasTurn
         = [](const Ledger &ledger) { return ledger.wanted() != ledger.written() && ledger.wanted()->isCandidate(); };
-    if (!m_options.interrupts || !m_options.ttl || !isLoaded() || m_trial.isFailing(now)
-        || std::ranges::any_of(m_ledgers, hasTurn))
+    // The old hosts may be the cause of a failure. But a short outage is not worth a slow start.
+    const bool isDown = m_trial.isFailing(now - m_trial.start().lastStart());
+    if (!m_options.interrupts || !m_options.ttl || !isLoaded() || isDown || std::ranges::any_of(m_ledgers, hasTurn))
         return false;
     if (!m_hostsTurn)
         m_hostsTurn.emplace(now);
@@ -362,7 +363,7 @@ Controller::Duration Controller::checked(bool isHealthy, Time now)
     m_reloads.processCheck(isHealthy, now);
     const Duration interval = m_trial.processCheck(isHealthy, now);
     shareHabits();
-    return interval;
+    return isTrying() ? std::min<Duration>(interval, 1s) : interval; // The next turn waits for the result.
 }
 
 /// Each ledger has its own memory, and the next run may use only some of the applications.

@@ -103,11 +103,8 @@ const char *sentenceOfTurn(const ReportedVersions &versions)
 
 QString explainHostsTurn(const Record &record)
 {
-    const auto state
-        = parseEnumName<LateState>(lateStateNames, asStd(plainStringIn(record.body(), host_attribute::hostsTurn)));
-    if (state == LateState::Waiting)
-        return u"A restart for new hosts in a template waits for its turn."_s;
-    return state == LateState::Trying ? u"It has its turn for new hosts in a template."_s : QString();
+    const bool waits = !plainStringIn(record.body(), host_attribute::hostsTurn).isEmpty();
+    return waits ? u"A restart for new hosts in a template waits for its turn."_s : QString();
 }
 
 } // namespace

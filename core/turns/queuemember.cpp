@@ -46,7 +46,8 @@ void QueueMember::read(const Store &store, const Instance &latest, qint64 now)
     instance = latest;
     seenAt = now;
     startTimeout = instance.startTimeout();
-    isMaster = instance.host && nesoi::isMaster(instance.host->body());
+    if (instance.host)
+        isMaster = nesoi::isMaster(instance.host->body());
     const RecordPointer last = instance.host ? instance.host : store.findIncludingTombstone(instance.path);
     servedAt = last ? last->updatedAt().toMicroseconds() : 0;
     if (instance.state == InstanceState::Unhealthy) // Its host may have been deleted long after it has expired.
@@ -65,10 +66,15 @@ void QueueMember::decideUse(bool isTrying, bool refuses, qint64 longestStart, qi
         use = isTrying ? Turn : isSettling ? lastDownFor : None;
         return;
     }
+    // An instance that was removed for good must not block the others for the time of a slow start.
+    const bool isGone
+        = (hasExited(instance.state) || !instance.report) && now > instance.since + Rollout::defaultTimeout;
     if ((isInterrupted || (mayHaveTurn && (isTrying || refuses))) && !hasExited(instance.state) && !isDownTooLong(now))
         use = Turn;
+    else if (now < servedAt + longestStart && !isGone && !instance.crashLoopEnd && !instance.isOutOfService)
+        use = Absence;
     else
-        use = now < servedAt + longestStart && !instance.crashLoopEnd && !instance.isOutOfService ? Absence : None;
+        use = None;
     lastDownFor = use;
     downAt = now;
 }
@@ -76,6 +82,11 @@ void QueueMember::decideUse(bool isTrying, bool refuses, qint64 longestStart, qi
 bool QueueMember::isDownTooLong(qint64 now) const
 {
     return !instance.isAlive() && std::abs(now - instance.since) > maxInterruptionOf(startTimeout);
+}
+
+bool QueueMember::isBetweenRuns() const
+{
+    return use == BudgetUse::Absence && instance.state == InstanceState::Stopped;
 }
 
 bool QueueMember::isComing(qint64 longestStart, qint64 now) const

@@ -28,7 +28,7 @@ struct QueueMember {
     qint64 seenAt = 0;
     qint64 servedAt = 0; ///< When its host was last known to be alive
     qint64 startTimeout = Rollout::defaultTimeout;
-    bool isMaster = false;
+    bool isMaster = false; ///< When it last had a host
 
     // From its attributes:
     HybridTime changedAt{};
@@ -55,6 +55,8 @@ struct QueueMember {
     [[nodiscard]] const QByteArray &host() const { return instance.path.text(); }
     [[nodiscard]] bool hasTurn() const { return use == BudgetUse::Turn; }
     [[nodiscard]] bool isDownTooLong(qint64 now) const;
+    /// Returns whether something else has just stopped it, and its program has not been started again.
+    [[nodiscard]] bool isBetweenRuns() const;
     /// Returns whether it has not served yet, but may soon.
     [[nodiscard]] bool isComing(qint64 longestStart, qint64 now) const;
 };

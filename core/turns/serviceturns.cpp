@@ -86,6 +86,8 @@ TurnPlace ServiceTurns::placeOf(const Record &application, const ResourcePath &h
     const bool isUser = entry != queue.members.end() && entry->second.versions.contains(change->first);
     place.isServiceDown = queue.isDown;
     change->second.describe(isUser ? &entry->second : nullptr, place);
+    if (!place.isUntried) // The start may have become slower, which those before it have found out.
+        place.timeout = std::chrono::milliseconds(queue.longestStart / 1000);
     if (const VersionTurns::Waiter *waiter = isUser ? change->second.waiterOf(entry->second) : nullptr) {
         place.awaitsCanary = !waiter->isAdmitted;
         place.batchesAhead = place.awaitsCanary ? waiter->rank + 1 : queue.batchesAheadOf(entry->second);
@@ -144,8 +146,10 @@ void ServiceTurns::readMembers(Queue &queue, const ResourcePath &service) const
         queue.members.try_emplace(instance.path.text(), QueueMember{instance})
             .first->second.read(m_store, instance, now);
     // The deletion of a host can arrive before the report of its restart.
-    std::erase_if(queue.members,
-                  [now](const auto &entry) { return entry.second.seenAt != now && !entry.second.mayHaveTurn; });
+    std::erase_if(queue.members, [now](const auto &entry) {
+        const QueueMember &member = entry.second;
+        return member.seenAt != now && (!member.mayHaveTurn || member.instance.report);
+    });
     for (auto &[host, member] : queue.members) {
         if (member.seenAt == now)
             continue;
@@ -175,7 +179,7 @@ void ServiceTurns::readChanges(Queue &queue) const
 
 void ServiceTurns::countBudget(Queue &queue, InstanceShare budget)
 {
-    qint64 longestStart = Rollout::defaultTimeout;
+    qint64 &longestStart = queue.longestStart = Rollout::defaultTimeout;
     for (const auto &[host, member] : queue.members) {
         if (member.instance.isAlive() || queue.readAt < member.servedAt + maxInterruptionOf(member.startTimeout))
             longestStart = std::max(longestStart, member.startTimeout);
@@ -186,7 +190,7 @@ void ServiceTurns::countBudget(Queue &queue, InstanceShare budget)
     size_t spare = 0; // They serve, and use no budget.
     bool awaitsStart = false;
     for (auto &[host, member] : queue.members) {
-        decideUse(queue, member, longestStart);
+        decideUse(queue, member);
         const bool isInService = !member.instance.isOutOfService;
         const bool isSpare = member.instance.isAlive() && member.use == BudgetUse::None;
         queue.turns += member.hasTurn() ? 1U : 0U;
@@ -204,7 +208,7 @@ void ServiceTurns::countBudget(Queue &queue, InstanceShare budget)
         activity.absent = std::max(activity.absent, activity.limit + 1 - spare - queue.turns);
 }
 
-void ServiceTurns::decideUse(Queue &queue, QueueMember &member, qint64 longestStart)
+void ServiceTurns::decideUse(Queue &queue, QueueMember &member)
 {
     const Instance &instance = member.instance;
     bool isTrying = false;
@@ -219,7 +223,7 @@ void ServiceTurns::decideUse(Queue &queue, QueueMember &member, qint64 longestSt
         refuses = refuses || versions.refuses(change.application());
         isInRollout = isInRollout || (instance.isAlive() && change.isInRollout(member, versions));
     }
-    member.decideUse(isTrying || isInRollout, refuses, longestStart, queue.readAt);
+    member.decideUse(isTrying || isInRollout, refuses, queue.longestStart, queue.readAt);
     queue.activity.trying += member.hasTurn() && (isTrying || !isInRollout) ? 1 : 0;
 }
 

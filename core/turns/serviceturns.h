@@ -46,6 +46,7 @@ private:
         std::map<QByteArray, QueueMember> members{}; ///< By their paths.
         std::map<ResourcePath, VersionTurns> changes{}; ///< By their applications.
         Activity activity{};
+        qint64 longestStart = 0; ///< The longest start timeout of those that serve, or have done so recently
         size_t turns = 0; ///< All that use the budget for a turn
         bool isDown = false; ///< No instance serves or has a turn.
 
@@ -57,7 +58,7 @@ private:
     void readMembers(Queue &queue, const ResourcePath &service) const;
     void readChanges(Queue &queue) const;
     static void countBudget(Queue &queue, InstanceShare budget);
-    static void decideUse(Queue &queue, QueueMember &member, qint64 longestStart);
+    static void decideUse(Queue &queue, QueueMember &member);
     void enqueue(Queue &queue, const std::vector<QueueMember *> &members) const;
 
     const Store &m_store;

@@ -89,6 +89,9 @@ void VersionTurns::count(const QueueMember &member, const ReportedVersions &vers
                                 : member.use != BudgetUse::None && !versions.blames(*m_application);
         m_newestOnReplica = std::max(m_newestOnReplica, isAlive ? versions.used : 0);
     }
+    if (m_stoppedCanary.isEmpty() && member.isBetweenRuns() && !member.isMaster && !versions.refuses(*m_application))
+        m_stoppedCanary = member.host();
+    m_isStartingWithIt |= turn == Trying && !isAlive && member.use != BudgetUse::None && !member.isBetweenRuns();
     if (!isAlive || (!awaitsFirstTrial && turn != Suspected))
         return;
     Waiter waiter;
@@ -203,6 +206,8 @@ void VersionTurns::describe(const QueueMember *member, TurnPlace &place) const
     place.isHeld = trials.isHeld;
     place.isUntried = waiter ? waiter->needsCanary : !trials.hasPassed;
     place.isSecondCanary = place.isUntried && m_refusals > 0;
+    place.mayStartWithIt
+        = m_order == TurnOrder::LongestWait && member->host() == m_stoppedCanary && !m_isStartingWithIt;
     if (!place.isUntried)
         place.bake = std::chrono::milliseconds(TurnBudget::settleTime / 1000);
     // Only `nesoi run` is starting, beside a service that keeps running.

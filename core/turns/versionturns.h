@@ -82,6 +82,8 @@ private:
     bool m_isUndo = false; ///< An instance has served with this content before.
     bool m_hasReplica = false; ///< An instance that is no master tries the version, or will.
     qint64 m_newestOnReplica = 0; ///< The newest version with which such an instance serves
+    bool m_isStartingWithIt = false; ///< An instance has begun its first trial, and is not healthy yet.
+    QByteArray m_stoppedCanary; ///< The path of the first instance that could try the version at its next start
     std::vector<Candidate> m_candidates; ///< Until conclude()
     std::vector<const QueueMember *> m_doubters; ///< Until conclude()
     std::map<QByteArray, Waiter> m_waiters; ///< By their paths

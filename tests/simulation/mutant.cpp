@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 82> mutantNames{{
+const std::array<MutantName, 88> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -91,6 +91,12 @@ const std::array<MutantName, 82> mutantNames{{
     {"long-drain", Mutant::LongDrain},
     {"success-as-crash", Mutant::SuccessAsCrash},
     {"miss-writes", Mutant::MissWrites},
+    {"hide-deploy", Mutant::HideDeploy},
+    {"hosts-out-of-turn", Mutant::HostsOutOfTurn},
+    {"hide-master", Mutant::HideMaster},
+    {"no-scout", Mutant::NoScout},
+    {"forget-wait", Mutant::ForgetWait},
+    {"forget-undo", Mutant::ForgetUndo},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

@@ -96,13 +96,19 @@ enum class Mutant : quint8 {
     LongDrain, ///< A restart drains for three minutes.
     SuccessAsCrash, ///< The rules are told that each exit code is 1.
     MissWrites, ///< A running instance overlooks new versions.
+    HideDeploy, ///< An instance reports only the restarts of Nesoi.
+    HostsOutOfTurn, ///< A restart for new hosts counts as a reload.
+    HideMaster, ///< A master does not say that it is one.
+    NoScout, ///< No failing instance is told to try the stored version.
+    ForgetWait, ///< An instance does not say since when it waits.
+    ForgetUndo, ///< An instance does not say that it has had a version before.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 82> mutantNames;
+extern const std::array<MutantName, 88> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

@@ -111,22 +111,23 @@ private Q_SLOTS:
         QFETCH(const QByteArray, name);
         const NamedScript *script = findNamedScript(name);
         const QByteArray violation = violationOf({.setup = script->setup, .named = script}, script->check);
-
-        QEXPECT_FAIL("held-move", "Only an exit ends a hold.", Abort);
-        QEXPECT_FAIL("write-during-deploy", "The budget counts only the restarts of Nesoi.", Abort);
-        QEXPECT_FAIL("new-hosts", "Restarts for a template take no turns.", Abort);
-        QEXPECT_FAIL("frequent-writes", "Each write begins with the same canary.", Abort);
-        QEXPECT_FAIL("urgent-undo", "An undo waits for a canary.", Abort);
-        QEXPECT_FAIL("master-as-canary", "Turns go by name.", Abort);
         QVERIFY2(violation.isEmpty(), violation);
     }
 
-    void fallbackIsNeverWorseThanPlainFiles()
+    void nesoiIsNeverWorseThanPlainFiles_data()
     {
-        PlainComparison comparison(PlainComparison::checksOf(Setup::Fallback));
+        QTest::addColumn<Setup>("setup");
+        for (const Setup setup : {Setup::Fallback, Setup::Budget, Setup::All})
+            QTest::newRow(setupNames.at(size_t(setup))) << setup;
+    }
+
+    void nesoiIsNeverWorseThanPlainFiles()
+    {
+        QFETCH(const Setup, setup);
+        PlainComparison comparison(PlainComparison::checksOf(setup));
         QByteArrayList violations;
         for (quint64 seed = 1; seed <= 60; ++seed) {
-            for (const QByteArray &violation : comparison.add({.seed = seed, .setup = Setup::Fallback}))
+            for (const QByteArray &violation : comparison.add({.seed = seed, .setup = setup}))
                 violations.append("seed " + QByteArray::number(seed) + ": " + violation);
         }
         QVERIFY2(violations.isEmpty(), violations.join('\n'));
@@ -182,6 +183,12 @@ private Q_SLOTS:
         QTest::newRow("long-drain") << Mutant::LongDrain << Check::Cost << QByteArray("new-hosts");
         QTest::newRow("success-as-crash") << Mutant::SuccessAsCrash << Check::Jobs << QByteArray("job-after-change");
         QTest::newRow("miss-writes") << Mutant::MissWrites << Check::Arrival << QByteArray("frequent-writes");
+        QTest::newRow("hide-deploy") << Mutant::HideDeploy << Check::Gate << QByteArray("write-during-deploy");
+        QTest::newRow("hosts-out-of-turn") << Mutant::HostsOutOfTurn << Check::Gate << QByteArray("new-hosts");
+        QTest::newRow("hide-master") << Mutant::HideMaster << Check::Master << QByteArray("master-as-canary");
+        QTest::newRow("no-scout") << Mutant::NoScout << Check::Hold << QByteArray("held-move");
+        QTest::newRow("forget-wait") << Mutant::ForgetWait << Check::Lag << QByteArray("frequent-writes");
+        QTest::newRow("forget-undo") << Mutant::ForgetUndo << Check::Undo << QByteArray("urgent-undo");
     }
 
     void aBrokenRuleIsCaughtInEpisodes()
@@ -189,7 +196,8 @@ private Q_SLOTS:
         QFETCH(const Mutant, mutant);
         QFETCH(const Check, check);
         QFETCH(const QByteArray, script);
-        SystemScenario scenario{.setup = Setup::Fallback, .named = findNamedScript(script), .mutant = mutant};
+        const Setup setup = check >= Check::Hold ? Setup::Budget : Setup::Fallback;
+        SystemScenario scenario{.setup = setup, .named = findNamedScript(script), .mutant = mutant};
         QVERIFY(!violationOf(scenario, check).isEmpty());
         scenario.mutant = Mutant::None;
         QCOMPARE(violationOf(scenario, check), QByteArray());

@@ -57,8 +57,8 @@ void TurnWatch::follow()
         return;
     if (awaited != m_awaitedVersion && !awaited.empty())
         logWait();
-    // This instance may replace the last one that knows of a hold.
-    if (m_startPlace.isHeld && m_startPlace.version == awaited)
+    // This start may be its trial, or it may replace the last instance that knows of a hold.
+    if (!awaited.empty() && m_startPlace.version == awaited)
         m_controller.observePlace(m_ledger, std::exchange(m_startPlace, {}), Clock::now());
     m_awaitedVersion = awaited;
     if (m_controller.queueOf(m_ledger) == m_queue) // Otherwise frequent writes would keep it from asking.

@@ -3,9 +3,11 @@
 
 #include "system/plaincomparison.h"
 
+#include "common/api/turns/turnplace.h"
 #include "system/model/traffic.h"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 #include <span>
 #include <utility>
@@ -28,14 +30,35 @@ QByteArray row(const QByteArray &name, std::span<const qint64> numbers)
     return text + " |\n";
 }
 
-/// Returns null if the episode needs no excuse, or has none.
-const char *excuseForCost(const Script::Episode &episode, double extraStarts)
+/// Returns how many starts it takes until all instances have had their turn after a canary.
+double startsForTurns(const Script &script, const Script::Episode &episode)
 {
-    if (extraStarts <= PlainComparison::allowedStarts)
-        return nullptr;
-    if (episode.endsOldVersion && extraStarts <= 2 * PlainComparison::allowedStarts)
+    const double canaryTime = (TurnPlace::gatheringTime + TurnPlace::canaryBake).count() * second;
+    return std::ceil(double(script.instances) / double(script.batchSize()))
+        + canaryTime / double(script.restartTime(episode.startTime));
+}
+
+/// Returns null if an episode that has cost more than the allowed starts has no excuse.
+const char *excuseForCost(const SystemScenario &scenario, size_t number, const PlainComparison::Episode &cost)
+{
+    const Script script = scenario.script();
+    const Script::Episode &episode = script.episodes[number];
+    double allowed = PlainComparison::allowedStarts * (episode.endsOldVersion ? 2 : 1);
+    if (cost.extraStarts <= allowed)
         return "a write and a change of the world have cost up to two starts each";
-    return episode.beginsWithFlaw ? "a flawed version of an earlier episode is still stored" : nullptr;
+    if (scenario.setup >= Setup::Budget && (episode.hasFlaw || episode.endsOldVersion))
+        allowed += startsForTurns(script, episode);
+    if (cost.extraStarts <= allowed)
+        return "a repair has taken its turns";
+    if (episode.beginsWithFlaw)
+        return "a flawed version of an earlier episode is still stored";
+    if (scenario.setup != Setup::All)
+        return nullptr;
+    SystemScenario withoutFloor = scenario;
+    withoutFloor.without = Protection::Floor;
+    const double share = double(runSystem(withoutFloor).failedInEpisodes[number] - cost.failedWithPlainFiles)
+        / double(cost.failed - cost.failedWithPlainFiles);
+    return share * cost.extraStarts <= allowed ? "the floor has kept failed hosts in discovery" : nullptr;
 }
 
 } // namespace
@@ -50,7 +73,8 @@ std::set<Check> PlainComparison::checksOf(Setup setup)
 {
     if (setup <= Setup::Fallback)
         return {Check::Cost, Check::Jobs, Check::Arrival};
-    return {Check::Jobs};
+    using enum Check;
+    return {Cost, Jobs, Arrival, Hold, Gate, Lag, Undo, Master};
 }
 
 PlainComparison::PlainComparison(std::set<Check> checks)
@@ -74,9 +98,10 @@ std::vector<QByteArray> PlainComparison::add(const SystemScenario &scenario, con
                         .failedWithPlainFiles = plain.failedInEpisodes[number]};
         const double start = Traffic::requestsPerSecond * double(script.restartTime(scripted.startTime)) / second;
         episode.extraStarts = double(episode.failed - episode.failedWithPlainFiles) / start;
-        if (const char *excuse = excuseForCost(scripted, episode.extraStarts))
+        const bool isCostly = episode.extraStarts > allowedStarts;
+        if (const char *excuse = isCostly ? excuseForCost(scenario, number, episode) : nullptr)
             ++verdict.cases[QByteArray("cost: excused: ") + excuse];
-        else if (episode.extraStarts > allowedStarts)
+        else if (isCostly)
             verdict.violations.emplace(Check::Cost, episode.describe());
         m_episodes.push_back(std::move(episode));
     }

@@ -37,6 +37,7 @@ TurnPlace TurnPlace::parse(const ConfigValue &object)
                     .isUntried = flagMember(object, "untried"),
                     .awaitsCanary = flagMember(object, "awaits_canary"),
                     .isSecondCanary = flagMember(object, "second_canary"),
+                    .mayStartWithIt = flagMember(object, "start_with_it"),
                     .isHeld = flagMember(object, "held"),
                     .isServiceDown = flagMember(object, "service_down"),
                     .startVersion = stringMember(object, "start_version"),
@@ -71,6 +72,7 @@ std::string TurnPlace::print() const
     }
     if (scoutAdvice) {
         object.set("second_canary", jsonBoolean(isSecondCanary));
+        object.set("start_with_it", jsonBoolean(mayStartWithIt));
         object.set("scout", ConfigValue::string(std::string(doubtAdviceNames.at(std::size_t(*scoutAdvice)))));
     }
     return printCompact(object);

@@ -58,6 +58,7 @@ struct TurnPlace {
     bool isUntried = false; ///< The version needs a canary.
     bool awaitsCanary = false; ///< That is another host.
     bool isSecondCanary = false; ///< Another host has refused the untried version.
+    bool mayStartWithIt = false; ///< Something has stopped the host, so its next start can be its trial.
     bool isHeld = false;
     bool isServiceDown = false;
     std::string startVersion{}; ///< What an instance should start with, unless that is the stored version

@@ -37,6 +37,12 @@ void ArrivalChecker::happened(const Script::Event &event)
     }
 }
 
+void ArrivalChecker::reverted(size_t config)
+{
+    if (!m_world.isFlawed(config))
+        count(Check::Arrival, "a good version is reverted, so that its author must store it again");
+}
+
 void ArrivalChecker::started(const Machine &machine)
 {
     m_unknownStartTimes.erase(machine.number);

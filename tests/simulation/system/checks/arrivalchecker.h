@@ -18,6 +18,7 @@ public:
     using EpisodeChecker::EpisodeChecker;
 
     void happened(const Script::Event &event) override;
+    void reverted(size_t config) override;
     void started(const Machine &machine) override;
     void exits(const Machine &machine) override { noteObstacles(machine); }
     void tick(Registry &registry) override;

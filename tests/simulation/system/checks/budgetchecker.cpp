@@ -17,6 +17,7 @@ constexpr VirtualTime maxWait = 5 * minute; ///< For a trial during an outage, a
 constexpr VirtualTime reportTime = 2 * second; ///< Until all nodes act on a report
 constexpr VirtualTime maxAbsence = 10 * minute;
 constexpr VirtualTime pauseAfterStop = 10 * second; ///< In which a deploy may stop the next instance
+constexpr VirtualTime maxWaitOfMaster = 3 * minute;
 constexpr size_t crashesInLoop = 3;
 constexpr VirtualTime maxUndoPause = 10 * second; ///< Between two turns. A canary bakes for longer.
 
@@ -27,6 +28,8 @@ void BudgetChecker::happened(const Script::Event &event)
     using enum Script::Action;
     if (event.action == Mute || event.action == CutSite)
         m_partitionEnd = std::max(m_partitionEnd, m_world.now() + event.length + 2 * Registry::catchUpTime);
+    if (event.action == Kill || event.action == Replace) // The last report of a start counts for up to five minutes.
+        m_obstructedAt = std::max(m_obstructedAt, m_world.now() + std::min(maxWait, 6 * m_world.restartTime()));
     if (!event.isChange())
         return;
     const size_t config = event.targets.front();
@@ -35,24 +38,12 @@ void BudgetChecker::happened(const Script::Event &event)
         m_writes.push_back(write);
     if (event.action == Emergency)
         m_emergencies.insert(config);
-    m_undo = event.action == Undo && isRemembered(config) ? std::optional(write) : std::nullopt;
-}
-
-/// Returns whether a running process has had this configuration, and has another one now.
-bool BudgetChecker::isRemembered(size_t config)
-{
-    const Script::Application application = m_world.script.configs[config].application;
-    return std::ranges::any_of(m_served[config], [&](const auto &served) {
-        const Machine &machine = m_world.machines[served.first];
-        return !machine.isTerminating && machine.runsSince.value_or(farAhead) < served.second
-            && machine.configs[application] != config;
-    });
-}
-
-/// Returns how long the nodes may wait for an instance that was stopped.
-VirtualTime BudgetChecker::longestStart() const
-{
-    return std::max(minute, 4 * m_world.startTime + Script::maxStopTime + m_world.script.drain);
+    m_undo = event.action == Undo ? std::optional(write) : std::nullopt;
+    m_undoWitnesses.clear();
+    for (const auto &[number, time] : m_served[config]) {
+        if (m_world.machines[number].configs[write.application] != config)
+            m_undoWitnesses.emplace(number, time);
+    }
 }
 
 void BudgetChecker::started(const Machine &machine)
@@ -62,22 +53,34 @@ void BudgetChecker::started(const Machine &machine)
 
 void BudgetChecker::exits(const Machine &machine)
 {
-    if (m_world.crashes(machine))
-        m_crashes.insert(machine.number);
+    if (!m_world.crashes(machine))
+        return;
+    m_crashes.insert(machine.number);
+    forgetServed(machine);
+}
+
+/// An instance does not vouch for a configuration with which it has failed.
+void BudgetChecker::forgetServed(const Machine &machine)
+{
+    for (const size_t config : machine.configs) {
+        if (m_served[config].contains(machine.number))
+            m_served[config][machine.number] = longAgo;
+    }
 }
 
 void BudgetChecker::interrupts(const Machine &machine, const Machine::Configs &next)
 {
-    const bool wasServing = isServing(machine);
+    const bool wasServing = isServing(machine) && machine.heardSince;
     m_interruptedAt[machine.number] = m_world.now();
-    m_inTurn.insert(machine.number);
+    if (wasServing)
+        m_inTurn.insert(machine.number);
     const bool isEmergency = std::ranges::any_of(Script::applications, [&](Script::Application application) {
         return next[application] != machine.configs[application] && m_emergencies.contains(next[application]);
     });
     if (!wasServing || isEmergency || m_world.now() < m_partitionEnd || m_world.script.isJob())
         return;
     checkGate(machine, next);
-    if (machine.isMaster && m_world.script.instances > 1)
+    if (machine.isMaster)
         checkMaster(machine, next);
 }
 
@@ -120,9 +123,34 @@ void BudgetChecker::checkMaster(const Machine &machine, const Machine::Configs &
 {
     count(Check::Master, "a master is interrupted");
     for (const size_t config : next) {
-        if (m_served[config].empty())
+        if (!m_served[config].empty())
+            continue;
+        if (const char *excuse = excuseForMaster(machine, config))
+            count(Check::Master, QByteArray("excused: ") + excuse);
+        else
             violated(Check::Master, machine, "is the master, and the first to try " + QByteArray::number(config));
     }
+}
+
+const char *BudgetChecker::excuseForMaster(const Machine &master, size_t config) const
+{
+    const auto hasReplica = [&](const auto &isNear) {
+        return std::ranges::any_of(m_world.machines, [&](const Machine &one) {
+            return !one.isMaster && isNear(one) && (isServing(one) || isAway(one));
+        });
+    };
+    if (!hasReplica([](const Machine &) { return true; }))
+        return "it is alone";
+    const bool isWritten = std::ranges::count(m_writes, config, &DirectWrite::config) > 0;
+    if (!isWritten && m_world.setup() == Setup::All
+        && !hasReplica([&](const Machine &one) { return one.site == master.site; }))
+        return "it is alone in the first wave of a rollout";
+    const Script::Application application = m_world.script.configs[config].application;
+    const auto missed = std::ranges::count_if(m_writes, [&](const DirectWrite &write) {
+        return write.application == application && write.time > m_arrivals.at({master.number, application})
+            && write.time < m_world.now() - maxWaitOfMaster && write.config != config;
+    });
+    return missed > 0 ? "later writes have overtaken each canary for three minutes" : nullptr;
 }
 
 void BudgetChecker::tick(Registry &registry)
@@ -132,13 +160,16 @@ void BudgetChecker::tick(Registry &registry)
     const Machine::Configs stored = registry.storedConfigs();
     checkHold(stored);
     for (const Machine &machine : m_world.machines) {
-        if (machine.isRetired && m_world.now() < machine.healthyAt + longestStart())
+        if (machine.isRetired && m_world.now() < machine.healthyAt + minute + m_world.script.ttl)
             m_busyAt = std::max(m_busyAt, m_world.now()); // The nodes wait for its return.
         if (machine.isRetired)
             continue;
-        if (!isServing(machine)) {
+        if (!isServing(machine) && m_world.now() > machine.readyAt.value_or(farAhead)
+            && !m_interruptedAt.contains(machine.number))
+            forgetServed(machine);
+        if (!isServing(machine) || !machine.heardSince) {
             m_busyAt = std::max(m_busyAt, m_world.now() + (m_inTurn.contains(machine.number) ? 0 : pauseAfterStop));
-        } else if (machine.heardSince) {
+        } else {
             m_servedAt[machine.number] = m_world.now();
             for (const size_t config : machine.configs)
                 m_served[config][machine.number] = m_world.now();
@@ -148,7 +179,7 @@ void BudgetChecker::tick(Registry &registry)
             m_crashes.erase(machine.number);
         if (!m_world.wouldWork(machine, stored) || m_world.now() < std::max(machine.diskFullUntil, m_partitionEnd)
             || machine.isTerminating)
-            m_obstructedAt = m_world.now();
+            m_obstructedAt = std::max(m_obstructedAt, m_world.now());
         checkLag(machine, stored);
     }
     checkUndo();
@@ -194,11 +225,15 @@ void BudgetChecker::checkUndo()
 {
     if (!m_undo || m_world.now() <= std::max({m_undo->time, m_busyAt, m_obstructedAt}) + maxUndoPause)
         return;
+    const bool isRemembered = std::ranges::any_of(m_undoWitnesses, [this](const auto &witness) {
+        return m_world.machines[witness.first].runsSince.value_or(farAhead) < witness.second;
+    });
     for (const Machine &machine : m_world.machines) {
-        if (!machine.isRetired && machine.configs[m_undo->application] != m_undo->config)
+        if (isRemembered && !machine.isRetired && machine.configs[m_undo->application] != m_undo->config)
             violated(Check::Undo, machine, "waits for an undo, although all instances serve");
     }
-    count(Check::Undo, "all instances serve after an undo");
+    count(Check::Undo,
+          isRemembered ? "all instances serve after an undo" : "excused: no running process knows it as good");
     m_undo.reset();
 }
 

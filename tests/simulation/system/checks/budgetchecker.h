@@ -35,9 +35,9 @@ private:
     void checkHold(const Machine::Configs &stored);
     void checkLag(const Machine &machine, const Machine::Configs &stored);
     void checkUndo();
+    void forgetServed(const Machine &machine);
     [[nodiscard]] bool isServing(const Machine &machine) const;
-    [[nodiscard]] bool isRemembered(size_t config);
-    [[nodiscard]] VirtualTime longestStart() const;
+    [[nodiscard]] const char *excuseForMaster(const Machine &master, size_t config) const;
     [[nodiscard]] bool isAway(const Machine &machine) const;
 
     std::vector<DirectWrite> m_writes;
@@ -50,6 +50,7 @@ private:
         m_served; ///< When each configuration has last served on each machine
     std::set<size_t> m_emergencies;
     std::optional<DirectWrite> m_undo; ///< Until the next change
+    std::map<size_t, VirtualTime> m_undoWitnesses; ///< What m_served had for its configuration before
     VirtualTime m_partitionEnd = longAgo;
     VirtualTime m_unheldAt = 0; ///< The last time that no hold has kept the service down
     VirtualTime m_obstructedAt = 0; ///< The last time that a stored version could not have been delivered

@@ -153,9 +153,10 @@ void SystemChecker::interrupts(const Machine &machine, const Machine::Configs &n
     if (std::erase_if(m_interrupted, [this](const auto &one) { return m_world.now() >= one.second + 2 * minute; }) > 0)
         count("3, excused: another one has been interrupted for two minutes");
     m_interrupted.emplace(machine.number, m_world.now());
-    if (m_interrupted.size() <= m_world.budget())
+    if (m_interrupted.size() <= m_world.script.batchSize())
         return;
-    QByteArray text = "the budget is " + QByteArray::number(m_world.budget()) + ", but these are interrupted:";
+    QByteArray text
+        = "the budget is " + QByteArray::number(m_world.script.batchSize()) + ", but these are interrupted:";
     for (const auto &[number, since] : m_interrupted)
         text += ' ' + m_world.machines[number].host.name().toByteArray();
     violated(text);

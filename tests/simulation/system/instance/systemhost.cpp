@@ -160,7 +160,7 @@ Document SystemHost::hostDocument() const
     object.set("reap", jsonNumber(3600));
     for (const char *name : {host_attribute::turnSupport, host_attribute::siteSupport, host_attribute::budgetSupport})
         object.set(name, jsonNumber(1));
-    if (m_machine.isMaster)
+    if (m_machine.isMaster && !m_world.has(Mutant::HideMaster))
         object.set("master", jsonBoolean(true));
     if (m_notes.isTrial)
         object.set(host_attribute::trial, ConfigValue::string(std::to_string(m_startedAt)));
@@ -170,7 +170,7 @@ Document SystemHost::hostDocument() const
 void SystemHost::sendReports()
 {
     RegistryNode *node = m_registry.nodeFor(m_machine);
-    if (!node || m_world.script.isJob())
+    if (!node || m_world.script.isJob() || (m_world.has(Mutant::HideDeploy) && !m_rule.isInterrupted()))
         return;
     if (m_owesRolloutReport)
         sendRolloutReport(*node);

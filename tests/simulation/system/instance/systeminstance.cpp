@@ -62,7 +62,7 @@ void SystemInstance::startProcess()
     const VirtualTime probation = script.probation / (m_world.has(Mutant::ShortProbation) ? 10 : 1);
     Controller::Options options{.notice
                                 = script.restartsOnChange ? Controller::Notice::Direct : Controller::Notice::None,
-                                .interrupts = script.restartsOnChange,
+                                .interrupts = script.restartsOnChange && !m_world.has(Mutant::HostsOutOfTurn),
                                 .hasHealthCheck = script.hasHealthCheck};
     if (!script.isJob())
         options.ttl = std::chrono::seconds(script.ttl / second);
@@ -197,6 +197,10 @@ void SystemInstance::publish(bool hasCurrentVersions)
         own.refusesRollout = own.refusal && own.refusal->version == watch.rule().versionToReport();
         own.late = ledger.lateState();
         own.turn = ledger.turnReport();
+        if (own.turn && m_world.has(Mutant::ForgetWait))
+            own.turn->since.clear();
+        if (own.turn && m_world.has(Mutant::ForgetUndo))
+            own.turn->isUndo = false;
     }
     if (const client::HostsTurn *turn = m_controller->hostsTurn())
         notes.awaitsHostsSince = turn->waitsSince();

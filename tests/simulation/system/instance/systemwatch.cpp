@@ -139,8 +139,9 @@ void SystemWatch::askForPlace(RegistryNode *node)
     if (node) {
         const auto ask
             = m_queue == client::Controller::Queue::Service ? &Latecomers::placeInService : &Latecomers::placeOf;
-        const TurnPlace place
-            = (node->latecomers().*ask)(m_path, m_machine.host, m_world.clusterNow()).value_or(TurnPlace());
+        TurnPlace place = (node->latecomers().*ask)(m_path, m_machine.host, m_world.clusterNow()).value_or(TurnPlace());
+        if (m_world.has(Mutant::NoScout))
+            place.scoutAdvice = DoubtAdvice::Keep;
         if (m_world.scenario.tracesNodes)
             m_world.log(m_machine,
                         [&] { return "has its place for " + m_path.text() + ": " + toByteArray(place.print()); });
@@ -153,7 +154,7 @@ void SystemWatch::follow()
 {
     if (m_postponed && (m_ledger.written() || (m_ledger.refusal() && !m_ledger.good())))
         m_ledger.store(std::exchange(m_postponed, {}), client::TurnReason::Budget);
-    if (m_startPlace.isHeld && m_startPlace.version == m_ledger.awaitedVersion())
+    if (!m_startPlace.version.empty() && m_startPlace.version == m_ledger.awaitedVersion())
         m_controller.observePlace(m_ledger, std::exchange(m_startPlace, {}), m_world.steadyNow());
     if (m_rule.isWithdrawn()
         && (!m_controller.isHealthy() || m_ledger.wanted() != m_candidate || m_ledger.written() != m_candidate)) {

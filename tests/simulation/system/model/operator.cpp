@@ -62,7 +62,7 @@ void Operator::carryOut(const Script::Event &event)
     }
     m_world.trace.add(TraceLog::noNode, [&] { return "EVENT: " + m_world.script.describe(done); });
     m_world.notify(&SystemObserver::happened, done);
-    if (done.action == Script::Action::Emergency && isEarly(event.targets.front()))
+    if (done.action == Script::Action::Emergency && !m_world.script.episodes.empty())
         storeAgainOnceItWorks(event);
     if (event.isChange())
         return;
@@ -73,24 +73,19 @@ void Operator::carryOut(const Script::Event &event)
 
 // ---- Changes
 
-/// A policy reverts a version that does not work yet, and says so. Its author stores it again when its time has come.
+/// A policy reverts a good version that does not work yet, and says so. Its author stores it again once it would.
 void Operator::storeAgainOnceItWorks(const Script::Event &event)
 {
     const size_t config = event.targets.front();
     const Script::Config &values = m_world.script.configs[config];
-    if (m_lastChanges.at(values.application) != &event || m_world.now() >= m_world.script.end)
+    if (m_lastChanges.at(values.application) != &event || m_world.isFlawed(config)
+        || m_world.now() >= m_world.script.end)
         return;
-    if (m_registry.storedConfigs()[values.application] != config && m_world.fits(config, m_world.code))
+    const bool works = m_world.fits(config, m_world.code)
+        && std::ranges::all_of(m_world.machines, std::bind_front(&SystemWorld::isDatabaseUp, &m_world));
+    if (m_registry.storedConfigs()[values.application] != config && works)
         return carryOut(event);
     m_world.timeline.after(second, [this, &event] { storeAgainOnceItWorks(event); });
-}
-
-/// Returns whether a good configuration needs an address or code that is not everywhere yet.
-bool Operator::isEarly(size_t config) const
-{
-    const auto works = [&](const Machine &machine) { return machine.isRetired || m_world.fits(config, machine.code); };
-    return !m_world.script.episodes.empty() && m_world.script.configs[config].application == Script::Shop
-        && !m_world.isFlawed(config) && !std::ranges::all_of(m_world.machines, works);
 }
 
 /// Plain files have no rollouts. Under the policy of the shop, only an emergency write is direct.

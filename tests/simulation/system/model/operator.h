@@ -28,7 +28,6 @@ private:
     void extend(VirtualTime &until, VirtualTime length) const;
     void disable(Machine &machine, VirtualTime length);
     void enable(Machine &machine);
-    [[nodiscard]] bool isEarly(size_t config) const;
     void storeAgainOnceItWorks(const Script::Event &event);
     void revokeOnceUnused(size_t password);
     [[nodiscard]] bool isInUse(size_t password, const Store &store) const;

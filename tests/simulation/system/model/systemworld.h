@@ -92,8 +92,6 @@ struct SystemWorld {
     [[nodiscard]] Setup setup() const { return scenario.setup.value_or(Setup::All); }
     [[nodiscard]] bool has(Protection protection) const;
     [[nodiscard]] bool has(Mutant mutant) const { return scenario.mutant == mutant; }
-    /// Returns how many instances the restart budget allows to be interrupted.
-    [[nodiscard]] size_t budget() const { return std::max<size_t>(1, script.instances * size_t(script.budget) / 100); }
     [[nodiscard]] VirtualTime restartTime() const { return script.restartTime(startTime); }
 
     /// Returns whether two sites have been connected for this time.

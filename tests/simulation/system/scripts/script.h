@@ -7,6 +7,7 @@
 
 #include <QByteArray>
 
+#include <algorithm>
 #include <array>
 #include <vector>
 
@@ -126,6 +127,8 @@ struct Script {
     std::vector<Episode> episodes{}; ///< Empty if the events overlap freely
 
     [[nodiscard]] bool isJob() const { return program == Program::Job; }
+    /// Returns how many instances the restart budget allows to be interrupted.
+    [[nodiscard]] size_t batchSize() const { return std::max<size_t>(1, instances * size_t(budget) / 100); }
     /// Returns the time of one restart: noticing, drain, stop and start. For a job, that is the time until its next
     /// run.
     [[nodiscard]] VirtualTime restartTime(VirtualTime start) const;
