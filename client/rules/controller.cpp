@@ -119,7 +119,7 @@ std::chrono::seconds Controller::observePlace(Ledger &ledger, const TurnPlace &p
 Controller::Plan Controller::plan(Files renderings, Duration splay, Time now)
 {
     Plan plan{.versions = wantedVersions()};
-    if (isReloading())
+    if (mustKeepFiles())
         return plan;
     if (!isRunning() || compareFiles(renderings) != Files::NewHosts)
         m_hostsTurn.reset();
@@ -133,6 +133,13 @@ Controller::Plan Controller::plan(Files renderings, Duration splay, Time now)
         m_reloads.scheduleRetry(false, now);
     followTrial(now);
     return plan;
+}
+
+/// Versions that are tried together must reach the program together.
+bool Controller::mustKeepFiles() const
+{
+    return isReloading()
+        || std::ranges::count(m_ledgers, std::optional(VersionState::Unverified), &Ledger::jointState) > 0;
 }
 
 Controller::Action Controller::planStart(Files renderings, Time now)
@@ -239,9 +246,9 @@ std::vector<SharedOffer> Controller::wantedVersions() const
 std::optional<Controller::Time> Controller::dueTime() const
 {
     std::vector<std::optional<Time>> times;
-    if (isRunning() && !isReloading())
+    if (isRunning() && !mustKeepFiles())
         times = {m_writeAt, failsAt(), m_reloads.retryAt(), m_comparesAgainAt};
-    else if (m_program == Program::Waiting && !isReloading())
+    else if (m_program == Program::Waiting && !mustKeepFiles())
         times = {m_writeAt};
     for (const Ledger &ledger : m_ledgers)
         times.push_back(ledger.probationEnd());

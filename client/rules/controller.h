@@ -162,6 +162,7 @@ private:
     enum class Check { None, Failed, Passed };
     enum class Exit { Failure, Success, Unclear, Terminated };
 
+    [[nodiscard]] bool mustKeepFiles() const;
     [[nodiscard]] Action planStart(Files renderings, Time now);
     [[nodiscard]] Action planChange(Files renderings, Duration splay, Time now);
     [[nodiscard]] bool retryReload(Time now);

@@ -119,18 +119,18 @@ void Controller::observeScoutAdvice(std::optional<DoubtAdvice> advice, Time now)
 /// Versions of two applications may need each other, like a certificate and its key.
 void Controller::tryTogether()
 {
-    if (std::ranges::none_of(m_ledgers, &Ledger::hasFailedAlone))
+    const auto hasFailedJointly
+        = [](const Ledger &ledger) { return hasFailed(ledger.jointState().value_or(VersionState::Ready)); };
+    const auto mayJoin = [](const Ledger &ledger) { return !ledger.hasFailedAlone() && ledger.mayJoinTrial(); };
+    const bool hasFailedAlone = std::ranges::any_of(m_ledgers, &Ledger::hasFailedAlone);
+    const bool begins = hasFailedAlone && std::ranges::any_of(m_ledgers, mayJoin);
+    if (std::ranges::any_of(m_ledgers, hasFailedJointly) || (hasFailedAlone && !begins)) {
+        std::ranges::for_each(m_ledgers, &Ledger::stopTryingTogether);
         return;
-    bool hasPartner = false;
-    for (Ledger &ledger : m_ledgers) {
-        const bool joins = !ledger.hasFailedAlone() && ledger.mayJoinTrial();
-        if (joins)
-            ledger.tryTogether();
-        hasPartner |= joins;
     }
     for (Ledger &ledger : m_ledgers) {
-        if (ledger.hasFailedAlone())
-            hasPartner ? ledger.tryTogether() : ledger.acceptFailure();
+        if (begins && (ledger.hasFailedAlone() || ledger.mayJoinTrial()))
+            ledger.tryTogether();
     }
 }
 

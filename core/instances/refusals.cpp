@@ -61,7 +61,10 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
         if (!instance.isTrusted || !tally.rule.counting.includesHost(instance.path))
             continue;
         const bool isInterrupted = instance.report && isInterruptedInstance(instance.report->body());
-        if ((instance.state == InstanceState::Restarting || isInterrupted)
+        // A host that has expired with the version may only have lost its link, and must not tip the vote at once.
+        const bool isUnheard
+            = instance.state == InstanceState::Silent && versions.used == application.time.toMicroseconds();
+        if ((instance.state == InstanceState::Restarting || isInterrupted || isUnheard)
             && !blamesVersion(tally.rule, versions, application))
             tally.restarts.push_back({instance.since, instance.startTimeout()});
         if (!instance.runs() || versions == ReportedVersions())

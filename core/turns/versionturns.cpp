@@ -85,7 +85,7 @@ void VersionTurns::count(const QueueMember &member, const ReportedVersions &vers
     m_isUndo |= m_order == TurnOrder::LongestWait && turn && versions.hasRunBefore;
     m_hasNextCanary |= isAlive && awaitsFirstTrial && !cannotWrite;
     if (!member.isMaster) {
-        m_hasReplica |= isAlive ? versions.lateState.has_value()
+        m_hasReplica |= isAlive ? awaitsFirstTrial || versions.lateState
                                 : member.use != BudgetUse::None && !versions.blames(*m_application);
         m_newestOnReplica = std::max(m_newestOnReplica, isAlive ? versions.used : 0);
     }

@@ -63,7 +63,7 @@ Driver latecomer(Controller::Options options = signalled)
 {
     Driver instance = running(options);
     instance.ledger.store(stored("v2", "late"), TurnReason::Waves);
-    instance.ledger.observePlace({.version = "v2", .timeout = 1min, .bake = 5s}, false, instance.now);
+    instance.ledger.observePlace({.version = "v2", .timeout = 1min, .bake = 5s}, true, instance.now);
     instance.act();
     return instance;
 }
@@ -265,7 +265,7 @@ private Q_SLOTS:
         Driver instance = latecomer();
         for (const bool isDisplaced : {true, false}) {
             instance.controller.setDisplaced(isDisplaced);
-            instance.ledger.observePlace({.version = "v2"}, false, instance.now);
+            instance.ledger.observePlace({.version = "v2"}, true, instance.now);
             instance.act();
             QCOMPARE(instance.wanted(), isDisplaced ? "good" : "late");
         }
@@ -409,7 +409,7 @@ private Q_SLOTS:
         instance.deliver("v2", "wrong");
         instance.check(true);
         instance.ledger.store(stored("v3", "good"), TurnReason::Waves);
-        instance.ledger.observePlace({.version = "v3"}, false, instance.now);
+        instance.ledger.observePlace({.version = "v3"}, true, instance.now);
         instance.act();
         QVERIFY(!instance.crash());
         QCOMPARE(instance.refused(), "none");

@@ -241,19 +241,34 @@ private Q_SLOTS:
         }
     }
 
-    void aFailingInstanceWaitsOnlyForAHeldVersion()
+    void aFailingInstanceTriesAWithheldVersionUnlessAnotherOneDoes_data()
     {
+        QTest::addColumn<bool>("isHeld");
+        QTest::addColumn<std::optional<DoubtAdvice>>("advice");
+        using enum DoubtAdvice;
         for (const bool isHeld : {false, true}) {
-            Peer peer;
-            peer.place->batchesAhead = 3;
-            peer.place->isHeld = isHeld;
-            peer.enqueue();
-            peer.live(30s, true);
-            peer.live(2s, false);
-            QCOMPARE(peer.wanted(), "v1");
-            peer.live(6s, false);
-            QCOMPARE(peer.wanted(), isHeld ? "v1" : "v2");
+            const char *kind = isHeld ? "held" : "waiting";
+            QTest::addRow("%s, old node", kind) << isHeld << std::optional<DoubtAdvice>();
+            for (const DoubtAdvice advice : {Alone, Compare, Follow, Keep})
+                QTest::addRow("%s, %s", kind, doubtAdviceNames.at(size_t(advice)).data())
+                    << isHeld << std::optional(advice);
         }
+    }
+
+    void aFailingInstanceTriesAWithheldVersionUnlessAnotherOneDoes()
+    {
+        QFETCH(const bool, isHeld);
+        QFETCH(const std::optional<DoubtAdvice>, advice);
+        Peer peer;
+        peer.place->scoutAdvice = advice;
+        peer.place->batchesAhead = 3;
+        peer.place->isHeld = isHeld;
+        peer.enqueue();
+        peer.live(30s, true);
+        peer.live(2s, false);
+        QCOMPARE(peer.wanted(), "v1");
+        peer.live(6s, false);
+        QCOMPARE(peer.wanted(), advice == DoubtAdvice::Keep ? "v1" : "v2");
     }
 
     void aVersionThatAnOutageHasExcusedNeedsAnotherTurn()

@@ -278,12 +278,15 @@ private Q_SLOTS:
         QVERIFY(service.isPromoted('a'));
     }
 
-    void anInstanceThatIsDownForAnotherReasonUsesNoBudget()
+    void anInstanceThatHasJustServedUsesTheBudgetForAMinute()
     {
         Service service(3, "1");
         service.begin('a');
         service.dead.insert("h2");
+        service.members.pop_back();
         service.pass(30);
+        QCOMPARE(service.restarts, "");
+        service.pass(60);
         QCOMPARE(service.restarts, "aa");
         QVERIFY(service.isPromoted('a'));
     }

@@ -34,9 +34,9 @@ struct Service : Node {
     {
         write({.document = *parseDocument(pathOf(path), json(body), {})});
     }
-    [[nodiscard]] QByteArray turn(const QByteArray &state) const
+    [[nodiscard]] QByteArray turn(const QByteArray &state, const QByteArray &more = {}) const
     {
-        return ", 'nesoi_turn': {'/app/shop': {'version': '" + stored + "', 'state': '" + state + "'}}";
+        return ", 'nesoi_turn': {'/app/shop': {'version': '" + stored + "', 'state': '" + state + "'" + more + "}}";
     }
     void refuse(const QByteArray &host, const QByteArray &more = {})
     {
@@ -55,6 +55,20 @@ struct Service : Node {
         put("/srv/web/" + host + "/health",
             "{'nesoi_state': '" + state + "', 'reason': 'So it is.', 'nesoi_interrupted': true, "
                 + "'nesoi_late': {'/app/shop': 'trying'}" + turn("trying") + more + '}');
+    }
+    /// Replaces the host with the report of a stop from outside.
+    void stop(const QByteArray &host)
+    {
+        remove(pathOf("/srv/web/" + host));
+        run(0.1);
+        put("/srv/web/" + host + "/health", "{'nesoi_state': 'stopped', 'reason': 'So it is.'" + turn("waiting") + '}');
+    }
+    void fail(const QByteArray &host, const QByteArray &version, const QByteArray &lateState)
+    {
+        run(0.1);
+        put("/srv/web/" + host + "/health",
+            "{'detail': 'x', 'using': {'/app/shop': '" + version + "'}, 'nesoi_late': {'/app/shop': '" + lateState
+                + "'}}");
     }
     void doubt(const QByteArray &host, const QByteArray &state)
     {
@@ -110,13 +124,71 @@ private Q_SLOTS:
         QCOMPARE(service.next(), "b");
     }
 
-    void anInstanceThatIsDownForAnotherReasonUsesNoBudget()
+    void anInstanceThatHasJustServedUsesTheBudgetForAMinute()
     {
         Service service;
         service.heartbeat("a", service.stored, service.turn("passed"));
         QCOMPARE(service.next(), "bc");
         service.dead.insert("b");
+        QCOMPARE(service.next(), "c");
+        service.run(60);
         QCOMPARE(service.next(), "cd");
+    }
+
+    void aTurnDoesNotGetBetweenTwoStepsOfADeploy()
+    {
+        Service service;
+        service.heartbeat("a", service.stored, service.turn("passed"));
+        service.stop("e");
+        QCOMPARE(service.next(), "b");
+        service.heartbeat("e", service.stored);
+        QCOMPARE(service.next(), "b");
+        service.run(5);
+        QCOMPARE(service.next(), "bc");
+    }
+
+    void onlyOneStoppedInstanceStartsWithAnUntriedVersion()
+    {
+        Service service;
+        service.stop("d");
+        service.stop("e");
+        QVERIFY(service.place("d").mayStartWithIt);
+        QVERIFY(!service.place("e").mayStartWithIt);
+        QVERIFY(!service.place("new").mayStartWithIt);
+    }
+
+    void theLastServingInstanceWaitsForANewOne()
+    {
+        Service service;
+        for (const char *host : {"b", "c", "d", "e"})
+            service.remove(pathOf(QByteArray("/srv/web/") + host));
+        service.put("/srv/web/new/health", "{'nesoi_state': 'starting', 'reason': 'So it is.'}");
+        QCOMPARE(service.next(), "");
+        service.run(60);
+        QCOMPARE(service.next(), "a");
+    }
+
+    void theLongestWaitComesFirstAndTheMasterLast()
+    {
+        Service service;
+        service.heartbeat("a", service.before, service.turn("waiting") + ", 'master': true");
+        service.heartbeat("d", service.before, service.turn("waiting", ", 'since': '" + service.before + "'"));
+        QCOMPARE(service.next(), "d");
+        service.heartbeat("d", service.stored, service.turn("passed"));
+        QCOMPARE(service.next(), "bc");
+        service.turns.setOrder(TurnOrder::Names);
+        QCOMPARE(service.next(), "ab");
+    }
+
+    void anUndoNeedsNoCanaryButTwoRefusalsHoldIt()
+    {
+        Service service;
+        service.heartbeat("e", service.before, service.turn("waiting", ", 'undo': true"));
+        QCOMPARE(service.next(), "ab");
+        QCOMPARE(service.place("new").startVersion, "");
+        service.refuse("a");
+        service.refuse("b");
+        QVERIFY(service.place("c").isHeld);
     }
 
     void aHoldOutlastsTheRefusalsButNotTheVersion()
@@ -196,7 +268,7 @@ private Q_SLOTS:
         Service service;
         for (const char *host : {"a", "b"})
             service.leave(host, "stopped", ", 'refused': {'/app/shop': {'version': '" + service.stored + "'}}");
-        QCOMPARE(service.next(), "c");
+        QCOMPARE(service.next(), "");
         service.run(200);
         QCOMPARE(service.next(), "c");
     }
@@ -207,6 +279,21 @@ private Q_SLOTS:
         service.refuse("a");
         service.refuse("b");
         QCOMPARE(service.next(), "cd");
+    }
+
+    void oneFailingInstanceTriesAHeldVersionForAll()
+    {
+        using enum DoubtAdvice;
+        Service service;
+        for (const char *host : {"a", "b", "c", "d", "e"})
+            service.fail(host, service.before, "held-back");
+        QCOMPARE(service.place("a").scoutAdvice, Compare);
+        QCOMPARE(service.place("b").scoutAdvice, Keep);
+        service.fail("a", service.stored, "trying");
+        service.run(15);
+        QCOMPARE(service.place("b").scoutAdvice, Keep);
+        service.heartbeat("a", service.stored, service.turn("trying"));
+        QCOMPARE(service.place("b").scoutAdvice, Follow);
     }
 
     void oneFailingInstanceComparesForAll()

@@ -113,8 +113,8 @@ public:
     bool skipQueue(bool evenIfHeld);
     /// Takes the version that was stored during a trial, once that is over. isFailing: then it need not be.
     void takeNext(bool isFailing);
-    /// The chance for tryTogether() after a failure has passed.
-    void acceptFailure() { m_mayTryTogether = false; }
+    /// Ends the chance for tryTogether(). If that has begun a trial, the version is refused or waits again.
+    void stopTryingTogether();
     /// Gives the stored version a turn at once. Call it only if hasFailedAlone() or mayJoinTrial().
     void tryTogether();
     void losePatience(Time now);
@@ -223,6 +223,8 @@ public:
     [[nodiscard]] bool mayBeginTurn() const;
     /// Returns whether the stored version has just failed its first trial, and no other application was part of that.
     [[nodiscard]] bool hasFailedAlone() const;
+    /// Returns the state of the stored version if tryTogether() has begun its trial. Otherwise returns nothing.
+    [[nodiscard]] std::optional<VersionState> jointState() const;
     /// Returns whether the stored version is refused or held back, although it may work with another application's.
     [[nodiscard]] bool mayJoinTrial() const;
     /// Leaves out the wait for advice, which concerns all applications.
@@ -232,6 +234,8 @@ private:
     using enum VersionState;
     using enum VersionEvent;
 
+    /// Whether the present turn of the stored version involves other applications.
+    enum class Company { None, Possible, Joined };
     struct Arrival {
         SharedOffer offer;
         TurnReason reason;
@@ -249,7 +253,7 @@ private:
     void beginTurn();
     void loseTurn();
     void loseTurnUnwritten();
-    void followTurn(Time now);
+    void makeLate(const Entry &stored);
     void passTurn();
     void noteServing();
     void settleTurn();
@@ -305,7 +309,7 @@ private:
     const Entry *m_offered = nullptr;
     TurnRule m_turn;
     std::string m_waitsSince; ///< See TurnReport.
-    bool m_mayTryTogether = false; ///< The present turn has come from the queue, and has not been repeated.
+    Company m_company = Company::None;
     bool m_isDisplaced = false;
     std::string m_foreignCandidate; ///< The last version that a rollout has offered while another instance had the host
 

@@ -151,6 +151,9 @@ void Ledger::concludeComparison(const Entry &entry, Time now)
 bool Ledger::restore(const RefusedVersion &failure, bool isLastResort, Time now)
 {
     const Entry *lastResort = isLastResort && withholdsStored() ? storedEntry() : nullptr;
+    const bool needsTurn = m_turn.reason() == TurnReason::Budget || m_options.probation == Duration();
+    if (lastResort && lastResort->isRegular() && needsTurn)
+        makeLate(*lastResort);
     bool isAnyRestored = false;
     for (const Entry &entry : m_entries) {
         // Without --fallback, only a late version is refused for an exit or a health check.

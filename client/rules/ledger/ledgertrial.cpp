@@ -126,7 +126,8 @@ void Ledger::check(bool isHealthy, Time now)
         m_startingSince.reset();
     if (isHealthy && m_loaded->isRegular() && isEstablished(m_loaded->state()))
         noteServing();
-    followTurn(now);
+    if (m_turn.processCheck(m_loaded->isLate() && m_loaded->state() == Healthy, now))
+        passTurn();
     advanceTo(now);
 }
 

@@ -56,7 +56,7 @@ bool Ledger::isInFirstTrial() const
 bool Ledger::hasFailedAlone() const
 {
     const Entry *stored = storedEntry();
-    return m_mayTryTogether && stored && stored->isLate()
+    return m_company == Company::Possible && stored && stored->isLate()
         && (stored->state() == Comparing || stored->state() == Refused);
 }
 
@@ -75,7 +75,27 @@ void Ledger::tryTogether()
     m_turn = TurnRule(TurnReason::Budget);
     std::ignore = m_turn.skipQueue();
     beginTurn();
-    m_mayTryTogether = false;
+    m_company = Company::Joined;
+}
+
+std::optional<VersionState> Ledger::jointState() const
+{
+    const Entry *stored = storedEntry();
+    const bool isJoint = m_company == Company::Joined && stored && stored->turn() == Turn::Running;
+    return isJoint ? std::optional(stored->state()) : std::nullopt;
+}
+
+void Ledger::stopTryingTogether()
+{
+    const bool isOpen = jointState() == Unverified || jointState() == Ready;
+    m_company = Company::None;
+    if (!isOpen)
+        return;
+    if (const Entry &stored = *storedEntry(); stored.failure.version.empty())
+        loseTurn();
+    else
+        fail(stored, FailsFinally, stored.failure);
+    settle();
 }
 
 void Ledger::enqueue(const Entry &entry)
@@ -95,7 +115,8 @@ void Ledger::beginTurn()
         if (entry.isCandidate() && (entry.state() == Comparing || entry.state() == Refused))
             apply(entry, IsSetAside); // Its refusal would hide the result.
     }
-    m_mayTryTogether = m_turn.reason() == TurnReason::Budget && !m_turn.place().isSecondCanary;
+    const bool isFirst = m_turn.reason() == TurnReason::Budget && !m_turn.place().isSecondCanary;
+    m_company = isFirst ? Company::Possible : Company::None;
     positionOf(stored)->offer = storedAsCandidate();
     apply(stored, TurnEvent::Begins);
     settle();
@@ -115,13 +136,12 @@ void Ledger::loseTurnUnwritten()
     loseTurn();
 }
 
-/// Call it at each health check. A refused version that works after all ends a hold, too.
-void Ledger::followTurn(Time now)
+/// A version from the last run is regular. As a late one, it can fail without a probation, and its success ends a hold.
+void Ledger::makeLate(const Entry &stored)
 {
-    const bool isRetried
-        = m_loaded == storedEntry() && m_loaded->hasFailedInUse() && m_turn.reason() == TurnReason::Budget;
-    if (m_turn.processCheck((m_loaded->isLate() || isRetried) && m_loaded->state() == Healthy, now))
-        m_loaded->isLate() ? passTurn() : m_turn.pass();
+    apply(stored, TurnEvent::IsQueued);
+    apply(stored, TurnEvent::Begins);
+    positionOf(stored)->offer = storedAsCandidate();
 }
 
 void Ledger::passTurn()
@@ -159,7 +179,8 @@ void Ledger::settleTurn()
     const bool isOpen = stored->state() == Unverified || isUsable(stored->state());
     // The program has started with its last files, because this version could not be written.
     const bool hasMissedStart = m_turn.reason() == TurnReason::Budget && stored->isRegular() && stored->state() == Ready
-        && m_unwritable == m_stored && m_loaded && m_loaded != stored && isEstablished(m_loaded->state());
+        && m_unwritable == m_stored && m_loaded && m_loaded != stored && m_loaded->isRegular()
+        && isEstablished(m_loaded->state());
     if (stored->state() == Refused && needsSecondTrial(*stored) && !isQueued)
         m_turn = TurnRule(TurnReason::Retrial, secondTrialTime());
     else if (hasMissedStart || (stored->turn() == Turn::Running && isOpen && candidateEntry() != stored))

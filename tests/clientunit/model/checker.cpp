@@ -47,9 +47,11 @@ void Checker::received(const Version &version, const Version &last)
     m_received = std::max(m_received, version.name);
 }
 
-void Checker::offered(const SharedOffer &offer)
+void Checker::offered(const SharedOffer &offer, bool isTogether)
 {
     const std::string &name = offer->version();
+    if (isTogether && wasStored(name))
+        m_refusals.erase(name);
     const auto refusal = m_refusals.find(name.empty() ? m_received : name);
     const bool isRefused = refusal != m_refusals.end() && refusal->second.text == textOf(offer);
     require(!isRefused, "The program gets a refused version.");
@@ -113,7 +115,7 @@ void Checker::failed(HostCause::Kind cause)
         m_failedTexts.insert(m_candidate);
     const Duration patience = m_world.hasFallback() ? m_world.options.fallback : 60s;
     const bool isEarlyExit = cause == HostCause::Exit && m_loadedAt && m_world.now < *m_loadedAt + patience;
-    const bool isLastResort = m_world.hasFallback() && (m_isFailing || !m_world.options.hasHealthCheck);
+    const bool isLastResort = m_isFailing || !m_world.options.hasHealthCheck;
     for (auto &[name, refusal] : m_refusals) {
         if (wasStored(name) && cause != HostCause::Reload && name != m_application.given->version())
             refusal.mayBeWithdrawn

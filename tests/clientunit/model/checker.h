@@ -24,8 +24,9 @@ public:
 
     /// last: what this run of `nesoi` had received before.
     void received(const Version &version, const Version &last);
-    /// The program gets this version now, or a command tries to load it.
-    void offered(const SharedOffer &offer);
+    /// The program gets this version now, or a command tries to load it. isTogether: another application is on trial,
+    /// too, so a refused version may be tried once more.
+    void offered(const SharedOffer &offer, bool isTogether);
     /// Call it before Application::given changes.
     void loaded(const SharedOffer &offer, bool isStart);
     void checked(bool isHealthy);

@@ -208,8 +208,10 @@ void Instance::finishCommand()
 
 void Instance::offerFiles()
 {
+    const auto isInTurn = [](const Watch &watch) { return watch.application.file->isCandidate(); };
+    const bool isTogether = m_world.hasBudget && std::ranges::count_if(m_watches, isInTurn) > 1;
     for (Watch &watch : m_watches)
-        watch.checker.offered(watch.application.file);
+        watch.checker.offered(watch.application.file, isTogether);
 }
 
 void Instance::loadFiles(bool isStart)

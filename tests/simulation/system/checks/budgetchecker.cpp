@@ -99,8 +99,9 @@ bool BudgetChecker::isAway(const Machine &machine) const
         return false;
     const VirtualTime absence = m_world.now() - served->second;
     const VirtualTime noticingTime = reportTime + (machine.isTerminating ? 0 : m_world.script.ttl);
+    const VirtualTime timeToStart = m_world.script.restartTime(m_world.script.startTime);
     return (m_interruptedAt.contains(machine.number) || absence > noticingTime)
-        && absence < m_world.script.restartTime(m_world.script.startTime);
+        && absence < (machine.runsSince ? timeToStart : std::min(timeToStart, minute));
 }
 
 /// An instance that has just served uses the budget until it is back, whatever has stopped it.
