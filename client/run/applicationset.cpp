@@ -35,24 +35,6 @@ Clock::duration longestStopOf(const RunOptions &options)
     return toDuration(options.drain) + stop;
 }
 
-/// Returns nothing if the program keeps its version. isHealthy: with that version.
-std::optional<InstanceAction> actionFor(const Ledger &ledger, bool isHealthy)
-{
-    using enum InstanceAction;
-    const SharedOffer wanted = ledger.wanted();
-    if (!wanted || wanted->version() == ledger.usedVersion())
-        return std::nullopt;
-    if (ledger.restored() && ledger.restored()->offer == wanted)
-        return Retry;
-    if (ledger.isFallingBack())
-        return Fallback;
-    if (!wanted->isCandidate())
-        return wanted->version() < ledger.usedVersion() ? Rollback : Change;
-    if (wanted->version() > ledger.storedVersion() || ledger.turn().reason() == TurnReason::Waves)
-        return Rollout;
-    return isHealthy ? Change : Retry;
-}
-
 } // namespace
 
 ApplicationSet::ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, Controller &controller,
@@ -262,14 +244,10 @@ HostNotes ApplicationSet::notes() const
 
 std::optional<LastAction> ApplicationSet::nextAction(bool isRestart) const
 {
-    LastAction first{InstanceAction::Hosts, {}, isRestart};
-    for (const ApplicationWatch &watch : m_watches) {
-        if (const auto cause = actionFor(watch.ledger(), m_controller.isHealthy()); cause && *cause < first.cause)
-            first = {*cause, watch.path(), isRestart};
-    }
-    // Otherwise the files are from an earlier run, or the program has exited on its signal.
-    const bool mayHaveNewHosts = !m_templates.empty() && m_controller.isRunning() && !m_controller.isLoaded();
-    return first.application.empty() && !mayHaveNewHosts ? std::nullopt : std::optional(first);
+    LedgersByPath ledgers;
+    for (const ApplicationWatch &watch : m_watches)
+        ledgers.emplace_back(watch.path(), &watch.ledger());
+    return client::nextAction(m_controller, ledgers, !m_templates.empty(), isRestart);
 }
 
 std::string ApplicationSet::waitReason() const

@@ -101,6 +101,13 @@ const char *sentenceOfTurn(const ReportedVersions &versions)
     return versions.lateState ? late.at(size_t(*versions.lateState)) : nullptr;
 }
 
+/// application: may be null.
+bool waitsBehindTrial(const RecordPointer &application, const ReportedVersions &versions)
+{
+    return application && versions.lateState == LateState::Trying && versions.turnState
+        && versions.turnVersion < application->time.toMicroseconds();
+}
+
 QString explainHostsTurn(const Record &record)
 {
     const bool waits = !plainStringIn(record.body(), host_attribute::hostsTurn).isEmpty();
@@ -146,7 +153,7 @@ std::optional<ActionOnInstance> mainActionOn(const Store &store, const Instance 
     return main;
 }
 
-QString explainInstance(const Instance &instance, const ReportedVersions::Map &reported,
+QString explainInstance(const Store &store, const Instance &instance, const ReportedVersions::Map &reported,
                         const std::function<bool(const ResourcePath &)> &mayName)
 {
     QString reason = instance.reason();
@@ -170,6 +177,8 @@ QString explainInstance(const Instance &instance, const ReportedVersions::Map &r
         if (const char *sentence = sentenceOfTurn(versions);
             sentence && !isExplained && sentences.size() < maxActionSentences)
             add(QString::fromLatin1(sentence), path);
+        if (sentences.size() < maxActionSentences && mayName(path) && waitsBehindTrial(store.find(path), versions))
+            add(u"A newer change of %1 waits for the end of this trial."_s, path);
     }
     if (!last || last->cause != InstanceAction::Hosts)
         sentences << explainHostsTurn(instance.report ? *instance.report : *instance.host);

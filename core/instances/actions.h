@@ -28,7 +28,8 @@ struct ActionOnInstance {
 
 /// Returns Instance::reason(), followed by a sentence for each action. mayName: whether the reader may know of an
 /// application.
-[[nodiscard]] QString explainInstance(const Instance &instance, const ReportedVersions::Map &reported,
+[[nodiscard]] QString explainInstance(const Store &store, const Instance &instance,
+                                      const ReportedVersions::Map &reported,
                                       const std::function<bool(const ResourcePath &)> &mayName);
 
 } // namespace nesoi

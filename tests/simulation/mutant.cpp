@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 88> mutantNames{{
+const std::array<MutantName, 90> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -97,6 +97,8 @@ const std::array<MutantName, 88> mutantNames{{
     {"no-scout", Mutant::NoScout},
     {"forget-wait", Mutant::ForgetWait},
     {"forget-undo", Mutant::ForgetUndo},
+    {"hide-action", Mutant::HideAction},
+    {"count-all-services", Mutant::CountAllServices},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

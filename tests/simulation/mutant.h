@@ -102,13 +102,15 @@ enum class Mutant : quint8 {
     NoScout, ///< No failing instance is told to try the stored version.
     ForgetWait, ///< An instance does not say since when it waits.
     ForgetUndo, ///< An instance does not say that it has had a version before.
+    HideAction, ///< An instance does not say why it was restarted.
+    CountAllServices, ///< The policy does not name the services of production.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 88> mutantNames;
+extern const std::array<MutantName, 90> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

@@ -189,6 +189,9 @@ private Q_SLOTS:
         QTest::newRow("no-scout") << Mutant::NoScout << Check::Hold << QByteArray("held-move");
         QTest::newRow("forget-wait") << Mutant::ForgetWait << Check::Lag << QByteArray("frequent-writes");
         QTest::newRow("forget-undo") << Mutant::ForgetUndo << Check::Undo << QByteArray("urgent-undo");
+        QTest::newRow("hide-action") << Mutant::HideAction << Check::Reason << QByteArray("slow-rollout");
+        QTest::newRow("count-all-services")
+            << Mutant::CountAllServices << Check::Production << QByteArray("slow-rollout");
     }
 
     void aBrokenRuleIsCaughtInEpisodes()
@@ -196,7 +199,9 @@ private Q_SLOTS:
         QFETCH(const Mutant, mutant);
         QFETCH(const Check, check);
         QFETCH(const QByteArray, script);
-        const Setup setup = check >= Check::Hold ? Setup::Budget : Setup::Fallback;
+        const Setup setup = check == Check::Production ? Setup::All
+            : check >= Check::Hold                     ? Setup::Budget
+                                                       : Setup::Fallback;
         SystemScenario scenario{.setup = setup, .named = findNamedScript(script), .mutant = mutant};
         QVERIFY(!violationOf(scenario, check).isEmpty());
         scenario.mutant = Mutant::None;

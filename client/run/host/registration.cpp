@@ -115,15 +115,6 @@ bool hasOverflow(const ConfigValue &value)
                                                    : std::ranges::any_of(value.children, hasOverflow);
 }
 
-ConfigValue actionAttribute(const LastAction &action)
-{
-    const std::string cause(instanceActionNames.at(static_cast<std::size_t>(action.cause)));
-    JsonMembers members{{"cause", jsonString(cause)}, {"restart", jsonBoolean(action.isRestart)}};
-    if (!action.application.empty())
-        members["application"] = jsonString(action.application);
-    return jsonObject(members);
-}
-
 } // namespace
 
 ConfigValue versionsAttribute(const Versions &versions)
@@ -251,10 +242,7 @@ void Registration::describeStop(std::string remark)
 
 void Registration::setAction(std::optional<LastAction> action)
 {
-    // The nodes must keep knowing that the version is not to blame.
-    const bool hidesRetry
-        = action && action->cause == InstanceAction::Hosts && m_action && m_action->cause == InstanceAction::Retry;
-    if (hidesRetry || (!action && !m_action))
+    if (action ? action->wouldHide(m_action) : !m_action)
         return;
     m_action = std::move(action);
     updateReport();
@@ -268,7 +256,7 @@ void Registration::updateReport()
     if (m_state.isInterrupted())
         attributes[host_attribute::interrupted] = jsonBoolean(true);
     if (m_action)
-        attributes[host_attribute::action] = actionAttribute(*m_action);
+        attributes[host_attribute::action] = m_action->toJson();
     m_health.update(std::move(attributes));
 }
 

@@ -5,10 +5,10 @@
 
 #include "base/document.h"
 #include "base/offer.h"
-#include "common/api/turns/turnplace.h"
-#include "common/api/instances/instanceaction.h"
 #include "common/api/instances/instancestate.h"
+#include "common/api/turns/turnplace.h"
 #include "net/nodes.h"
+#include "rules/lastaction.h"
 #include "run/host/healthcheck.h"
 #include "run/host/healthreporter.h"
 
@@ -38,13 +38,6 @@ struct HostOptions {
 };
 
 using WaitCauses = std::map<std::string, WaitCause>; ///< By the paths of their applications
-
-/// Why the program was restarted or reloaded.
-struct LastAction {
-    InstanceAction cause = InstanceAction::Change;
-    std::string application{}; ///< Its path; may be empty.
-    bool isRestart = false;
-};
 
 /// What a host says about the applications and the files, apart from `using`.
 struct HostNotes {

@@ -189,7 +189,7 @@ QJsonObject InstanceList::describe(const Instance &instance)
     return {{u"host"_s, QString::fromLatin1(instance.path.text())},
             {u"state"_s, nameAmong(instanceStateNames, instance.state)},
             {u"since"_s, QString::fromLatin1(momentText(instance.since))},
-            {u"reason"_s, explainInstance(instance, reported, mayName)},
+            {u"reason"_s, explainInstance(m_node.store, instance, reported, mayName)},
             {u"labels"_s, labels},
             {u"out_of_service"_s, instance.isOutOfService},
             {u"conditions"_s, conditions},

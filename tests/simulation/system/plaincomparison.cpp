@@ -72,9 +72,9 @@ QByteArray PlainComparison::Episode::describe() const
 std::set<Check> PlainComparison::checksOf(Setup setup)
 {
     if (setup <= Setup::Fallback)
-        return {Check::Cost, Check::Jobs, Check::Arrival};
+        return {Check::Cost, Check::Jobs, Check::Arrival, Check::Reason};
     using enum Check;
-    return {Cost, Jobs, Arrival, Hold, Gate, Lag, Undo, Master};
+    return {Cost, Jobs, Arrival, Hold, Gate, Lag, Undo, Master, Reason, Production};
 }
 
 PlainComparison::PlainComparison(std::set<Check> checks)

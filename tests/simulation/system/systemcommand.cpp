@@ -139,7 +139,9 @@ QList<QCommandLineOption> systemOptions()
          "plain files."_s,
          u"NAME"_s},
         {u"scenario"_s, u"Like --setup, with one of these episodes: "_s + scripts.join(u", ") + u'.', u"NAME"_s},
-        {u"check"_s, u"With --setup: also checks cost, arrival, hold, gate, lag, undo or master; or each of them."_s,
+        {u"check"_s,
+         u"With --setup: also checks cost, arrival, hold, gate, lag, undo, master, reason or production; or each of "
+         "them."_s,
          u"NAME"_s},
         {u"trace-nodes"_s, u"With --setup and --trace: also prints records and places in queues."_s},
     };

@@ -6,8 +6,11 @@
 #include "system/checks/arrivalchecker.h"
 #include "system/checks/budgetchecker.h"
 #include "system/checks/episodechecker.h"
+#include "system/checks/productionchecker.h"
+#include "system/checks/reasonchecker.h"
 #include "system/checks/systemchecker.h"
 #include "system/model/operator.h"
+#include "system/model/testservice.h"
 #include "system/model/traffic.h"
 #include "system/scripts/namedscripts.h"
 #include "system/scripts/randomscripts.h"
@@ -30,6 +33,7 @@ public:
         , m_registry(world)
         , m_platform(world, m_registry)
         , m_operator(world, m_registry, m_platform)
+        , m_testService(world, m_registry)
         , m_traffic(world, m_registry)
     {
     }
@@ -47,6 +51,7 @@ public:
         m_world.advance(step, step - shortStep);
         m_registry.tick();
         m_platform.tick();
+        m_testService.tick();
         m_world.notify(&SystemObserver::tick, m_registry);
         if (m_world.now() > m_world.script.begin && m_world.now() <= m_world.script.end)
             m_traffic.send(step);
@@ -59,6 +64,7 @@ private:
     Registry m_registry;
     Platform m_platform;
     Operator m_operator;
+    TestService m_testService;
     Traffic m_traffic;
 };
 
@@ -78,7 +84,11 @@ void runEpisodes(SystemWorld &world, System &system, SystemVerdict &verdict)
     JobChecker jobs(world, verdict);
     ArrivalChecker arrivals(world, verdict);
     BudgetChecker budget(world, verdict);
-    world.observers = {&jobs, &arrivals};
+    ReasonChecker reasons(world, verdict);
+    ProductionChecker production(world, verdict);
+    world.observers = {&jobs, &arrivals, &production};
+    if (world.setup() != Setup::Plain && !world.script.isJob())
+        world.observers.push_back(&reasons);
     if (world.has(Protection::Budget))
         world.observers.push_back(&budget);
     for (const Script::Episode &episode : world.script.episodes) {
@@ -89,6 +99,7 @@ void runEpisodes(SystemWorld &world, System &system, SystemVerdict &verdict)
         arrivals.finishEpisode();
         verdict.failedInEpisodes.push_back(system.traffic().failed() - failedBefore);
     }
+    production.finish();
 }
 
 } // namespace

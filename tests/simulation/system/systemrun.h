@@ -27,8 +27,9 @@ enum class Setup : quint8 { Plain, Fallback, Budget, All };
 inline constexpr std::array setupNames{"plain", "fallback", "budget", "all"};
 
 /// The checks of a run with episodes.
-enum class Check : quint8 { Cost, Jobs, Arrival, Hold, Gate, Lag, Undo, Master };
-inline constexpr std::array checkNames{"cost", "jobs", "arrival", "hold", "gate", "lag", "undo", "master"};
+enum class Check : quint8 { Cost, Jobs, Arrival, Hold, Gate, Lag, Undo, Master, Reason, Production };
+inline constexpr std::array checkNames{"cost", "jobs", "arrival", "hold",   "gate",
+                                       "lag",  "undo", "master",  "reason", "production"};
 
 struct NamedScript;
 
@@ -39,17 +40,27 @@ struct SystemScenario {
     const NamedScript *named = nullptr; ///< Replaces the script of the seed.
     std::optional<Protection> without{}; ///< If this is set, the run only counts requests.
     Mutant mutant = Mutant::None;
+    bool mayHaveTestService = true;
     bool tracesNodes = true; ///< The trace also has the records of the nodes, and the places in their queues.
 
     [[nodiscard]] Script script() const;
 };
 
 struct SystemVerdict {
+    /// A version of the shop is stored, or a rollout begins or ends.
+    struct Decision {
+        VirtualTime time = 0;
+        QByteArray text;
+
+        bool operator==(const Decision &) const = default;
+    };
+
     std::optional<QByteArray> violation{}; ///< The first one of a run without episodes
     std::map<Check, QByteArray> violations{}; ///< The first one of each check in a run with episodes
     qint64 requests = 0;
     qint64 failedRequests = 0;
     std::vector<qint64> failedInEpisodes{};
+    std::vector<Decision> decisions{};
     std::map<QByteArray, qint64> cases{}; ///< How often each check and each exception has applied
 };
 

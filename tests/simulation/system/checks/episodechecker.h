@@ -23,7 +23,11 @@ protected:
 
     void violated(Check check, const Machine &machine, const QByteArray &text)
     {
-        const QByteArray sentence = machine.host.name().toByteArray() + ' ' + text;
+        violated(check, machine.host.name().toByteArray() + ' ' + text);
+    }
+
+    void violated(Check check, const QByteArray &sentence)
+    {
         if (m_verdict.violations.emplace(check, "at " + inSeconds(m_world.now()) + ", " + sentence).second)
             m_world.trace.add(TraceLog::noNode, [&] { return "VIOLATION: " + sentence; });
     }

@@ -84,6 +84,12 @@ void SystemHost::noteStop(Script::Application application, const std::string &ro
     m_owesRolloutReport |= !rollout.empty();
 }
 
+void SystemHost::setAction(std::optional<client::LastAction> action)
+{
+    if (!action || !action->wouldHide(m_action))
+        m_action = std::move(action);
+}
+
 void SystemHost::enter(InstanceState state)
 {
     m_rule.enter(state, "Simulated", m_world.steadyNow());
@@ -183,7 +189,7 @@ void SystemHost::sendReports()
 
 void SystemHost::sendHealth(RegistryNode &node, const client::ReportRule::Report &report)
 {
-    const Health health{report.state, m_rule.isInterrupted(), m_notes};
+    const Health health{report.state, m_rule.isInterrupted(), m_action, m_notes};
     const bool isFailure = report.state == InstanceState::Unhealthy;
     const auto isSameTrial = [](const Notes::Application &a, const Notes::Application &b) {
         return a.late == b.late && a.refusal == b.refusal;
@@ -204,6 +210,8 @@ void SystemHost::sendHealth(RegistryNode &node, const client::ReportRule::Report
         object.set(host_attribute::unplanned, jsonBoolean(true));
     if (health.isInterrupted)
         object.set(host_attribute::interrupted, jsonBoolean(true));
+    if (m_action && !m_world.has(Mutant::HideAction))
+        object.set(host_attribute::action, m_action->toJson());
     node.put(m_machine.host.part(ResourceKind::Health), toByteArray(printCompact(object)));
     m_hasFloor = floorOf(node.store(), m_machine.host.collection()) > 0;
     m_sent = health;

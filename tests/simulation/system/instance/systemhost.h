@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "rules/lastaction.h"
 #include "rules/reportrule.h"
 #include "system/model/registry.h"
 
@@ -40,6 +41,7 @@ public:
     SystemHost(const SystemWorld &world, Registry &registry, Machine &machine);
 
     void setNotes(Notes notes);
+    void setAction(std::optional<client::LastAction> action);
     void enter(InstanceState state);
     void expectStart(client::ReportRule::Duration limit) { m_rule.expectStart(limit, m_world.steadyNow()); }
     void stopUnasked() { m_rule.stopUnasked("Simulated", m_world.steadyNow()); }
@@ -60,6 +62,7 @@ private:
     struct Health {
         InstanceState state = InstanceState::Waiting;
         bool isInterrupted = false;
+        std::optional<client::LastAction> action{};
         Notes notes{};
 
         bool operator==(const Health &) const = default;
@@ -77,6 +80,7 @@ private:
     const VirtualTime m_startedAt = m_world.now();
     client::ReportRule m_rule;
     Notes m_notes;
+    std::optional<client::LastAction> m_action;
     std::optional<Document> m_document; ///< Of the host, until the notes change
     bool m_mayBeRegistered = false;
     bool m_isLeftToExpire = false;

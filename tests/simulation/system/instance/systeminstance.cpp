@@ -211,6 +211,15 @@ void SystemInstance::publish(bool hasCurrentVersions)
         m_checksAt = m_world.now();
 }
 
+void SystemInstance::reportAction()
+{
+    client::LedgersByPath ledgers;
+    for (const Script::Application application : Script::applications)
+        ledgers.emplace_back(SystemWorld::pathOf(application).text().toStdString(), &m_watches[application].ledger());
+    if (const auto action = client::nextAction(*m_controller, ledgers, m_world.script.hasTemplate, true))
+        m_host->setAction(action);
+}
+
 // ---- The files
 
 void SystemInstance::write(const Controller::Plan &plan)
@@ -279,6 +288,7 @@ void SystemInstance::restartProgram()
     m_world.log(m_machine, [] { return "drains for a restart"; });
     m_world.expectChange(m_world.now());
     m_world.notify(&SystemObserver::interrupts, m_machine, writtenConfigs());
+    reportAction();
     m_host->enter(InstanceState::Restarting);
     const std::optional<VirtualTime> expiry = m_controller->isTryingCandidate() ? std::nullopt : m_host->letExpire();
     m_keepsHost = expiry.has_value();
@@ -304,6 +314,8 @@ void SystemInstance::processExit(int code)
     const int reportedCode = m_world.has(Mutant::SuccessAsCrash) ? 1 : code;
     m_controller->exited({HostCause::Exit, "The program has exited.", {}, reportedCode}, m_world.steadyNow());
     const bool restarts = m_controller->program() == Controller::Program::Restarting;
+    if (restarts && isUnexpected)
+        reportAction();
     if (restarts)
         m_host->enter(InstanceState::Restarting);
     else if (isUnexpected && code == 0)
@@ -330,6 +342,8 @@ void SystemInstance::check()
     if (passes != m_controller->isHealthy())
         m_world.log(m_machine, [passes] { return passes ? "passes its health check" : "fails its health check"; });
     m_host->checked(passes);
+    if (passes && m_controller->isLoaded())
+        m_host->setAction(std::nullopt);
     const bool isStarting = m_host->awaitsFirstSuccess() && m_world.now() < m_programStartedAt + m_world.script.ttl;
     const VirtualTime limit = m_controller->checked(passes, m_world.steadyNow()) / std::chrono::microseconds(1);
     m_checksAt = m_world.now() + std::min(isStarting ? 500 * millisecond : m_world.script.ttl / 3, limit);

@@ -41,6 +41,7 @@ private:
     void write(const client::Controller::Plan &plan);
     [[nodiscard]] bool writeTemplate();
     void publish(bool hasCurrentVersions);
+    void reportAction();
     void startProgram();
     void abortStart();
     void restartProgram();

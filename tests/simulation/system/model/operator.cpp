@@ -33,8 +33,9 @@ void Operator::storePolicies(RegistryNode &node) const
 {
     if (m_world.setup() == Setup::All)
         node.put(*ResourcePath::policies().member("shop"),
-                 QByteArray(R"({"name": "shop", "covers": "/app/shop", "waves": "site-*", "auto_revert": )")
-                     + (m_world.has(Protection::Reverts) ? "true}" : "false}"));
+                 QByteArray(R"({"name": "shop", "covers": "/app/shop", "waves": "site-*", )")
+                     + (m_world.has(Mutant::CountAllServices) ? "" : R"("services": ["/srv/web"], )")
+                     + R"("auto_revert": )" + (m_world.has(Protection::Reverts) ? "true}" : "false}"));
     if (m_world.setup() < Setup::Budget)
         return;
     QByteArray policy = R"({"name": "web", "covers": "/srv/web")";

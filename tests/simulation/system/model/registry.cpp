@@ -7,6 +7,7 @@
 #include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
 #include "store/recordfields.h"
+#include "system/model/testservice.h"
 
 #include <algorithm>
 #include <future>
@@ -127,6 +128,7 @@ void RegistryNode::tick()
 Registry::Registry(SystemWorld &world)
     : m_world(world)
     , m_random(world.scenario.seed)
+    , m_testRandom(world.scenario.seed)
 {
     for (size_t site = 0; site < Script::maxSites; ++site)
         m_nodes.emplace_back(world, *this, site);
@@ -151,8 +153,9 @@ void Registry::replicate(const RegistryNode &from, const std::vector<RecordPoint
         if (!record->isRefresh())
             note(from, record);
     }
+    Random &random = !records.empty() && TestService::owns(*records.front()) ? m_testRandom : m_random;
     for (RegistryNode &to : m_nodes) {
-        const VirtualTime delay = m_random.between(1, m_random.chance(0.02) ? 500 : 40) * millisecond;
+        const VirtualTime delay = random.between(1, random.chance(0.02) ? 500 : 40) * millisecond;
         if (&to != &from && areLinked(from, to))
             m_world.timeline.after(delay, [&to, records] { to.merge(records); });
     }

@@ -101,6 +101,7 @@ private:
 
     SystemWorld &m_world;
     Random m_random;
+    Random m_testRandom; ///< For the records of the test service, so that they change no other delay
     std::deque<RegistryNode> m_nodes;
     RegistryNode *m_leader = nullptr;
     VirtualTime m_ledAt = longAgo;
