@@ -9,12 +9,12 @@ namespace nesoi::client
 namespace
 {
 
-/// Returns nothing if the program keeps its version. isHealthy: with that version.
-std::optional<InstanceAction> actionFor(const Ledger &ledger, bool isHealthy)
+/// Returns nothing if the program keeps its content.
+std::optional<InstanceAction> actionFor(const Ledger &ledger)
 {
     using enum InstanceAction;
     const SharedOffer wanted = ledger.wanted();
-    if (!wanted || wanted->version() == ledger.usedVersion())
+    if (!ledger.wantsOtherContent())
         return std::nullopt;
     if (ledger.restored() && ledger.restored()->offer == wanted)
         return Retry;
@@ -24,7 +24,7 @@ std::optional<InstanceAction> actionFor(const Ledger &ledger, bool isHealthy)
         return wanted->version() < ledger.usedVersion() ? Rollback : Change;
     if (wanted->version() > ledger.storedVersion() || ledger.turn().reason() == TurnReason::Waves)
         return Rollout;
-    return isHealthy ? Change : Retry;
+    return ledger.wasStoppedFailing() ? Retry : Change;
 }
 
 } // namespace
@@ -49,7 +49,7 @@ std::optional<LastAction> nextAction(const Controller &controller, const Ledgers
 {
     LastAction first{InstanceAction::Hosts, {}, isRestart};
     for (const auto &[path, ledger] : ledgers) {
-        if (const auto cause = actionFor(*ledger, controller.isHealthy()); cause && *cause < first.cause)
+        if (const auto cause = actionFor(*ledger); cause && *cause < first.cause)
             first = {*cause, path, isRestart};
     }
     // Otherwise the files are from an earlier run, or the program has exited on its signal.

@@ -152,6 +152,8 @@ void Runner::carryOut(const Controller::Plan &plan)
     case Write:
         return m_applications.write(plan);
     case Start:
+        if (m_registration && m_registration->hasAction()) // The versions may have changed since the stop.
+            reportAction(true);
         return start();
     case Abort:
         return abortStart();

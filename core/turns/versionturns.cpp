@@ -30,6 +30,7 @@ VersionTurns::VersionTurns(const Store &store, RecordPointer application, const 
     , m_order(order)
     , m_now(now)
 {
+    m_hadPassed = last && last->m_first.hasPassed && last->m_application->version() == m_application->version();
     const ResourcePath path = m_application->path();
     const PolicyPointer policy = store.policyOf(path);
     const QByteArray waves = recordFieldIn(m_application->fields(), RecordTag::Waves).toByteArray().split(' ').first();
@@ -125,6 +126,10 @@ void VersionTurns::countProgress(const QueueMember &member, const ReportedVersio
     if (isAlive ? isTrying : member.hasTurn() && (isTrying || refuses || member.seenAt != m_now))
         m_first.isRunning = m_second.isRunning = true;
 
+    const bool isWell
+        = isAlive || instance.state == InstanceState::Stopped || instance.state == InstanceState::Starting;
+    m_isDoubted |= refuses || (versions.used == m_application->time.toMicroseconds() && !isWell && !member.hasTurn());
+
     // A refusal counts once the earlier version has worked. A version can also take its instance down with it.
     const bool isLost = instance.state == InstanceState::Silent
         || (instance.state < InstanceState::Crashed && instance.state != InstanceState::Unhealthy
@@ -142,7 +147,8 @@ void VersionTurns::conclude()
         m_doubts.at(m_sites.siteOf(member->labels).label).nominate(member->instance, *member->doubt);
 
     const bool isOnlyMasterLeft = m_order == TurnOrder::LongestWait && m_hasNextCanary && !m_hasReplica;
-    m_first.hasPassed = m_first.hasPassed || revertTimeIn(m_application->fields());
+    // A new process does not know that the last one has passed, as with a worker that recycles itself.
+    m_first.hasPassed |= (m_hadPassed && !m_isDoubted) || revertTimeIn(m_application->fields());
     m_first.isHeld = !m_first.hasPassed && (m_first.isHeld || m_refusals >= (isOnlyMasterLeft ? 1 : refusalsForHold));
     // While a version is with its canaries, a second trial would only repeat theirs, unless a revert depends on it.
     const bool isWithCanaries = !m_first.hasPassed && m_hasNextCanary && 2 * m_refusals <= m_serving;

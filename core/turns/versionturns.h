@@ -72,12 +72,14 @@ private:
     RecordPointer m_rollout; ///< Null unless it is running or rolling back.
     std::shared_ptr<RolloutSeats> m_seats; ///< Of that rollout
     bool m_isPromoted = false;
+    bool m_hadPassed = false; ///< At the previous reading
     WaveLabels m_sites;
 
     Trials m_first;
     Trials m_second;
     size_t m_serving = 0;
     size_t m_refusals = 0;
+    bool m_isDoubted = false; ///< An instance has refused the version, or fails with it.
     bool m_hasNextCanary = false; ///< An instance that can write its file waits for its first trial.
     bool m_isUndo = false; ///< An instance has served with this content before.
     bool m_hasReplica = false; ///< An instance that is no master tries the version, or will.

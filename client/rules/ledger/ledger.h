@@ -137,7 +137,7 @@ public:
     /// Something else stops the failing program. Returns true if another version is worth a trial, because
     /// this one was stopped before, without any health in between.
     [[nodiscard]] bool noteStop();
-    /// Returns whether noteStop() has noted the version that the program has.
+    /// Returns whether noteStop() or skipQueue() has noted the version that the program has.
     [[nodiscard]] bool wasStoppedFailing() const
     {
         return !m_stoppedVersion.empty() && m_stoppedVersion == usedVersion();
@@ -167,6 +167,11 @@ public:
     [[nodiscard]] const SharedOffer &written() const { return m_writtenOffer; }
     /// Returns whether wanted() differs from written() for the program.
     [[nodiscard]] bool hasChanged() const { return !m_written || differ(*wanted(), *m_writtenOffer); }
+    /// Returns whether wanted() differs from what the program has got last.
+    [[nodiscard]] bool wantsOtherContent() const
+    {
+        return wanted() && (!m_loadedOffer || differ(*wanted(), *m_loadedOffer));
+    }
     /// Returns whether the program returns to wanted(), which it has had before. That must work on a full disk, too.
     [[nodiscard]] bool wantsEarlierContent() const;
     /// Returns whether two versions differ for the program.

@@ -108,6 +108,7 @@ public:
     void describeStop(std::string remark);
     /// Sets the attribute `nesoi_action` of the reports.
     void setAction(std::optional<LastAction> action);
+    [[nodiscard]] bool hasAction() const { return m_action.has_value(); }
 
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
     void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }

@@ -36,9 +36,11 @@ void BudgetChecker::happened(const Script::Event &event)
     const DirectWrite write{m_world.now(), m_world.script.configs[config].application, config};
     if (event.action != RollOut)
         m_writes.push_back(write);
+    if (event.action == RollOut && !hasReplica(std::nullopt, false))
+        m_rolledOutToMaster.insert(config);
     if (event.action == Emergency)
         m_emergencies.insert(config);
-    m_undo = event.action == Undo ? std::optional(write) : std::nullopt;
+    m_undo = event.action == Undo && m_everStored.contains(config) ? std::optional(write) : std::nullopt;
     m_undoWitnesses.clear();
     for (const auto &[number, time] : m_served[config]) {
         if (m_world.machines[number].configs[write.application] != config)
@@ -133,18 +135,20 @@ void BudgetChecker::checkMaster(const Machine &machine, const Machine::Configs &
     }
 }
 
+/// Returns whether an instance serves that is no master. site: nothing for any.
+bool BudgetChecker::hasReplica(std::optional<size_t> site, bool mayBeAway) const
+{
+    return std::ranges::any_of(m_world.machines, [&](const Machine &one) {
+        return !one.isMaster && one.site == site.value_or(one.site) && (isServing(one) || (mayBeAway && isAway(one)));
+    });
+}
+
 const char *BudgetChecker::excuseForMaster(const Machine &master, size_t config) const
 {
-    const auto hasReplica = [&](const auto &isNear) {
-        return std::ranges::any_of(m_world.machines, [&](const Machine &one) {
-            return !one.isMaster && isNear(one) && (isServing(one) || isAway(one));
-        });
-    };
-    if (!hasReplica([](const Machine &) { return true; }))
-        return "it is alone";
+    if (!hasReplica(std::nullopt, true) || m_rolledOutToMaster.contains(config))
+        return "it is alone, or was when the rollout began";
     const bool isWritten = std::ranges::count(m_writes, config, &DirectWrite::config) > 0;
-    if (!isWritten && m_world.setup() == Setup::All
-        && !hasReplica([&](const Machine &one) { return one.site == master.site; }))
+    if (!isWritten && m_world.setup() == Setup::All && !hasReplica(master.site, true))
         return "it is alone in the first wave of a rollout";
     const Script::Application application = m_world.script.configs[config].application;
     const auto missed = std::ranges::count_if(m_writes, [&](const DirectWrite &write) {
@@ -159,6 +163,7 @@ void BudgetChecker::tick(Registry &registry)
     if (m_world.script.isJob())
         return;
     const Machine::Configs stored = registry.storedConfigs();
+    m_everStored.insert(stored.begin(), stored.end());
     checkHold(stored);
     for (const Machine &machine : m_world.machines) {
         if (machine.isRetired && m_world.now() < machine.healthyAt + minute + m_world.script.ttl)

@@ -37,6 +37,7 @@ private:
     void checkUndo();
     void forgetServed(const Machine &machine);
     [[nodiscard]] bool isServing(const Machine &machine) const;
+    [[nodiscard]] bool hasReplica(std::optional<size_t> site, bool mayBeAway) const;
     [[nodiscard]] const char *excuseForMaster(const Machine &master, size_t config) const;
     [[nodiscard]] bool isAway(const Machine &machine) const;
 
@@ -49,6 +50,8 @@ private:
     std::map<size_t, std::map<size_t, VirtualTime>>
         m_served; ///< When each configuration has last served on each machine
     std::set<size_t> m_emergencies;
+    std::set<size_t> m_everStored;
+    std::set<size_t> m_rolledOutToMaster; ///< No other instance served when the rollout of these began.
     std::optional<DirectWrite> m_undo; ///< Until the next change
     std::map<size_t, VirtualTime> m_undoWitnesses; ///< What m_served had for its configuration before
     VirtualTime m_partitionEnd = longAgo;

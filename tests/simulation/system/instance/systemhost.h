@@ -42,6 +42,7 @@ public:
 
     void setNotes(Notes notes);
     void setAction(std::optional<client::LastAction> action);
+    [[nodiscard]] bool hasAction() const { return m_action.has_value(); }
     void enter(InstanceState state);
     void expectStart(client::ReportRule::Duration limit) { m_rule.expectStart(limit, m_world.steadyNow()); }
     void stopUnasked() { m_rule.stopUnasked("Simulated", m_world.steadyNow()); }

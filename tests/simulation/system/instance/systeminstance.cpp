@@ -265,6 +265,8 @@ Machine::Configs SystemInstance::writtenConfigs() const
 void SystemInstance::startProgram()
 {
     m_keepsHost = m_machine.isTerminating = false;
+    if (!m_world.script.isJob() && m_host->hasAction())
+        reportAction();
     m_program.start(writtenConfigs());
     m_controller->started(false, m_world.steadyNow());
     if (m_world.script.isJob())
