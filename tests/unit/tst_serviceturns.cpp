@@ -113,6 +113,17 @@ private Q_SLOTS:
         QCOMPARE(service.place("new").startVersion, "");
     }
 
+    void aSuccessOutlastsItsProcessButNotAFailure()
+    {
+        Service service;
+        service.heartbeat("a", service.stored, service.turn("passed"));
+        QCOMPARE(service.next(), "bc");
+        service.heartbeat("a", service.stored);
+        QVERIFY(!service.place("b").isUntried);
+        service.refuse("a");
+        QVERIFY(service.place("b").isUntried);
+    }
+
     void aCanaryWhoseReportIsLostStaysTheOnlyOne()
     {
         Service service;
