@@ -17,8 +17,12 @@ void Ledger::observePlace(const TurnPlace &place, bool isFree, Time now)
     if (m_isDisplaced || place.version.empty() || place.version != awaitedVersion())
         return;
     m_turn.observe(place, isFree, now);
-    if (m_turn.state() == LateState::Trying)
-        beginTurn();
+    if (m_turn.state() != LateState::Trying)
+        return;
+    // A program that is starting cannot tell whether it would have failed like the others.
+    if (place.isServiceDown && m_loadedAt)
+        evidenceOf(*storedEntry()).arrivedInOutage();
+    beginTurn();
 }
 
 void Ledger::shareTurn(bool hasJustBegun)

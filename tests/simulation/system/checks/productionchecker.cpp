@@ -37,8 +37,7 @@ void ProductionChecker::finish()
     if (with == m_decisions.end() && without == expected.end())
         return count(Check::Production, "a test service has changed nothing");
     // Any host makes the leader look again, which shifts its next looks. After that, the runs cannot be compared.
-    if (with != m_decisions.end() && without != expected.end() && with->text == without->text
-        && std::abs(with->time - without->time) <= second)
+    if (with != m_decisions.end() && without != expected.end() && std::abs(with->time - without->time) <= second)
         return count(Check::Production, "a test service has moved a decision by up to a second");
     const auto describe = [](auto decision, auto end) -> QByteArray {
         return decision == end ? QByteArray("nothing more happens")

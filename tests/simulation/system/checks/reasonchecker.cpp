@@ -92,7 +92,8 @@ void ReasonChecker::tick(Registry &registry)
         return;
     m_checkedAt = m_world.now();
     for (const Machine &machine : m_world.machines) {
-        if (machine.readyAt && !machine.isTerminating && registry.nodeFor(machine))
+        const bool isCutOff = m_world.now() < m_world.sites.at(machine.site).cutUntil; // Its node lets no host expire.
+        if (machine.readyAt && !machine.isTerminating && !isCutOff && registry.nodeFor(machine))
             check(machine, registry);
         else
             processOf(machine).gaps.clear();
