@@ -4,7 +4,9 @@
 """Rollouts with turns beside releases that have rollouts, but no turns, and restart budgets with mixed instances."""
 
 import json
-from contextlib import ExitStack
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
 
 from support.namespaces.node import Node
 from support.patience import eventually
@@ -75,33 +77,68 @@ class Turns(ReleaseTest):
 
     @for_each_release(lambda release: release.level >= 4)
     def test_a_present_instance_follows_an_old_canary_on_an_old_node(self, release: Build):
-        self._take_turns(release, release, self.present)
+        with self.cluster(release, 1) as cluster:
+            self._take_turns(cluster.nodes * 2, [release, self.present])
 
     @for_each_release(lambda release: release.level >= 4)
     def test_an_old_instance_follows_a_present_canary_on_a_present_node(self, release: Build):
-        self._take_turns(self.present, self.present, release)
+        with self.cluster(self.present, 1) as cluster:
+            self._take_turns(cluster.nodes * 2, [self.present, release])
 
-    def _take_turns(self, nodes: Build, canary: Build, follower: Build) -> None:
-        def read_turns() -> list[str | None]:
-            hosts = get_json(node, "/srv/shop")
-            return [hosts.get(name, {}).get("nesoi_turn", {}).get("/app/shop", {}).get("state") for name in "ab"]
+    @for_each_release(lambda release: release.level == 4)
+    def test_beside_an_old_member_turns_go_by_name_even_for_a_master(self, release: Build):
+        with self.cluster(release, 2) as cluster:
+            old, new = cluster.nodes
+            self.restart(self.present, new)
+            cluster.await_meeting()
+            self._take_turns([new, old, new], [self.present, self.present, release], "--attribute", "master=true")
 
-        with self.cluster(nodes, 1) as cluster, ExitStack() as instances:
-            [node] = cluster.nodes
-            node.put("/app/shop/config", b"1")
-            node.put("/policies/shop", {"name": "shop", "covers": "/srv/shop", "restart_budget": 1})
-            files = [self.folder / f"{name}.json" for name in "ab"]
-            for client, file in zip((canary, follower), files):
+    @for_each_release(lambda release: release.level == 4)
+    def test_an_old_node_lets_a_present_instance_restart_for_new_hosts(self, release: Build):
+        with self.cluster(release, 1) as cluster:
+            self._add_host_to_template(cluster.nodes * 2, [self.present, release])
+
+    @for_each_release(lambda release: release.level == 4)
+    def test_old_and_present_instances_restart_for_new_hosts_on_a_present_node(self, release: Build):
+        with self.cluster(self.present, 1) as cluster:
+            self._add_host_to_template(cluster.nodes * 2, [self.present, release])
+
+    @contextmanager
+    def _budgeted(self, nodes: list[Node], clients: list[Build], *options_of_first: str) -> Iterator[list[Path]]:
+        """Runs the instances a, b, … with a budget of 1. Their files have /app/shop and the hosts of /srv/db."""
+        template = self.folder / "template"
+        template.write_text("{{app/shop}}{{#srv/db}} {{name}}{{/srv/db}}")
+        nodes[0].put("/app/shop/config", b"1")
+        nodes[0].put("/srv/db/x", {"name": "x", "endpoints": {}})
+        nodes[0].put("/policies/shop", {"name": "shop", "covers": "/srv/shop", "restart_budget": 1})
+        eventually("all nodes have the budget", lambda: all(node.get("/policies/shop") for node in nodes))
+        files = [self.folder / name for name in "abc"[:len(clients)]]
+        with ExitStack() as instances:
+            for node, client, file in zip(nodes, clients, files):
                 instances.enter_context(self.running(
-                    client, node, "run", "--app", f"shop={file}", "--srv", f"shop/{file.stem}", "--ttl", "60",
-                    "--drain", "0", "--on-change", "restart", "--", "sleep", "infinity"))
-            eventually("both instances run", lambda: len(get_json(node, "/srv/shop")) == len(files))
+                    client, node, "run", "--template", f"{template}={file}", "--srv", f"shop/{file.name}",
+                    *(options_of_first if file == files[0] else ()), "--ttl", "60", "--on-change", "restart",
+                    "--", "sleep", "infinity"))
+            eventually("all instances run", lambda: len(get_json(nodes[0], "/srv/shop")) == len(files))
+            yield files
 
-            node.put("/app/shop/config", b"2")
-            self.await_equal("the canary has its turn", read_turns, ["trying", "waiting"])
-            self.assertEqual(files[1].read_bytes(), b"1")
-            self.await_equal("both have passed", read_turns, ["passed", "passed"])
-            self.assertEqual({file.read_bytes() for file in files}, {b"2"})
+    def _take_turns(self, nodes: list[Node], clients: list[Build], *options_of_first: str) -> None:
+        def have_all_passed() -> bool:
+            contents = [file.read_text() for file in files]
+            hosts = get_json(nodes[0], "/srv/shop")
+            turns = [hosts.get(file.name, {}).get("nesoi_turn", {}).get("/app/shop", {}).get("state") for file in files]
+            for turn_before, content in zip(turns, contents[1:]):
+                self.assertTrue(turn_before == "passed" or content == "1 x", (turns, contents))
+            return set(turns) == {"passed"} and set(contents) == {"2 x"}
+
+        with self._budgeted(nodes, clients, *options_of_first) as files:
+            nodes[0].put("/app/shop/config", b"2")
+            eventually("one passes after the other", have_all_passed)
+
+    def _add_host_to_template(self, nodes: list[Node], clients: list[Build]) -> None:
+        with self._budgeted(nodes, clients) as files:
+            nodes[0].put("/srv/db/y", {"name": "y", "endpoints": {}})
+            self.await_equal("all have the new host", lambda: {file.read_text() for file in files}, {"1 x y"})
 
     @staticmethod
     def _add_instance(node: Node) -> None:
