@@ -3,6 +3,7 @@
 
 #include "rest/handlers/prometheustargets.h"
 
+#include "common/api/instances/hostattributes.h"
 #include "discovery/hosttable.h"
 #include "gossip/gossipservice.h"
 #include "resource/canonicaljson.h"
@@ -40,8 +41,8 @@ void addAttributes(QByteArrayList &labels, const Record &host)
     for (const JsonMember &member : document ? document->members : std::vector<JsonMember>()) {
         using Type = JsonMember::Type;
         const bool isText = member.type == Type::String;
-        // With updated_at, each heartbeat would make another target.
-        if (member.key != "updated_at" && member.key != "name"
+        // With updated_at, each heartbeat would make another target. So would each wait for a turn.
+        if (member.key != "updated_at" && member.key != host_attribute::hostsTurn && member.key != "name"
             && (isText || member.type == Type::Number || member.type == Type::Boolean))
             addLabel(labels, "__meta_nesoi_attribute_" + member.key, isText ? member.string : member.text);
     }
