@@ -270,6 +270,9 @@ class OpenNode(ApiTest):
         eventually("it is promoted", lambda: self.node.get(path)["state"] == "promoted")
         self.assertIn("Nesoi-Take-Turns", self.send(200, "GET", "/app/shop?rollout_for=/srv/shop/web1").fields)
         self.send(200, "GET", "/app/shop/rollout/turns?for=/srv/shop/web1&in=service")
+        self.assertEqual(self.send(200, "GET", "/srv/shop/web1?turn=hosts").json()["version"], "")
+        self.node.put("/policies/shop", {"covers": "/srv/shop", "restart_budget": 1})
+        self.assertIn("advice", self.send(200, "GET", "/srv/shop/web1?turn=hosts").json())
         self.assertEqual(self.send(200, "GET", f"{path}/turns?for=/srv/shop/web1").json()["batches_ahead"], 0)
 
     def test_rollouts(self) -> None:
