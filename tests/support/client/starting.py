@@ -60,10 +60,10 @@ class StartTest(RunTest):
         self.assertNotEqual(self.starts(host), before, client.output())
         return client
 
-    def start_fleet(self, *hosts: str) -> list[Client]:
+    def start_fleet(self, *hosts: str, options: str = "") -> list[Client]:
         """Starts instances that restart one at a time, and waits until they serve."""
         self.node.put("/policies/shop", {"covers": "/srv/shop", "restart_budget": 1})
-        clients = [self.start_instance(host=host) for host in hosts]
+        clients = [self.start_instance(options, host) for host in hosts]
         for host in hosts:
             self.await_serving(self.base, host)
         return clients
