@@ -14,6 +14,8 @@ class OutsideStops(StartTest):
         self.ttl = 15  # The stops come before the end of the time to start.
         hosts = "web1", "web2", "web3", "web4"
         clients = self.start_fleet(*hosts)
+        # Each removed instance uses the budget for a minute.
+        self.node.put("/policies/shop", {"covers": "/srv/shop", "restart_budget": 3})
         for host in hosts[:2]:
             self.delay_starts(FOREVER, host)
         version = self.store(2)
