@@ -110,7 +110,7 @@ bool waitsBehindTrial(const RecordPointer &application, const ReportedVersions &
 
 QString explainHostsTurn(const Record &record)
 {
-    const bool waits = !plainStringIn(record.body(), host_attribute::hostsTurn).isEmpty();
+    const bool waits = parseMoment(plainStringIn(record.body(), host_attribute::hostsTurn).toByteArray()).has_value();
     return waits ? u"A restart for new hosts in a template waits for its turn."_s : QString();
 }
 

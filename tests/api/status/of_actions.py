@@ -36,7 +36,7 @@ class Actions(InstanceTest):
         for state in "starting", "crashed", "stopped":
             self.report(f"mail/{state}", state, **waiting)
             self.assertEqual(self.reason(state), "So it is." + ("" if state == "stopped" else f" {sentence}"))
-        self.serve("mail/template", nesoi_hosts_turn="2026-01-01 12:00:00")
+        self.serve("mail/template", nesoi_hosts_turn="2026-01-01 12:00:00.000000")
         self.assertEqual(self.reason("template"), "A restart for new hosts in a template waits for its turn.")
 
     def test_an_outage_names_a_hold_and_blames_no_change(self):
