@@ -16,11 +16,12 @@ using namespace std::chrono_literals;
 namespace
 {
 
-/// Returns the attributes by which other instances learn which version this one tries for them.
+/// Returns the attributes that say which version this instance tries. The status and other instances wait for them.
 std::string trialsIn(const JsonMembers &report)
 {
     JsonMembers trials;
-    for (const char *name : {host_attribute::doubt, host_attribute::late, host_attribute::refused}) {
+    for (const char *name :
+         {host_attribute::doubt, host_attribute::late, host_attribute::refused, host_attribute::used}) {
         if (const auto found = report.find(name); found != report.end())
             trials.insert(*found);
     }
