@@ -38,6 +38,8 @@ void Scouts::count(const QueueMember &member, const ReportedVersions &versions, 
         return;
     ++m_instances;
     if (!isWithheld(versions, stored) || (versions.refuses(stored) && member.doubt == DoubtState::Comparing)) {
+        if (member.isInterrupted) // A canary whose start hangs says nothing about an outage of the others.
+            return;
         auto &[last, second] = m_scoutsFailSince;
         second = std::max(second, std::min(last, instance.since));
         last = std::max(last, instance.since);
