@@ -19,6 +19,7 @@ constexpr VirtualTime maxAbsence = 10 * minute;
 constexpr VirtualTime pauseAfterStop = 10 * second; ///< In which a deploy may stop the next instance
 constexpr VirtualTime maxWaitOfMaster = 3 * minute;
 constexpr size_t crashesInLoop = 3;
+constexpr qint64 maxScouts = 2;
 constexpr VirtualTime maxUndoPause = 10 * second; ///< Between two turns. A canary bakes for longer.
 
 } // namespace
@@ -51,6 +52,23 @@ void BudgetChecker::happened(const Script::Event &event)
 void BudgetChecker::started(const Machine &machine)
 {
     m_interruptedAt.erase(machine.number);
+    for (const Script::Application application : Script::applications) {
+        m_triedBy[machine.configs[application]].insert(machine.number);
+        checkScouts(machine, application);
+    }
+}
+
+/// A version that has failed on two instances, and still cannot work, is left to the scouts.
+void BudgetChecker::checkScouts(const Machine &machine, Script::Application application)
+{
+    const size_t config = machine.configs[application];
+    if (m_refusedBy[config].size() < 2 || !m_served[config].empty() || m_emergencies.contains(config)
+        || m_world.script.configs[config].flaw == Script::Flaw::None || m_world.now() < m_partitionEnd)
+        return;
+    count(Check::Hold, "an instance tries a version that is held back");
+    const auto isScout = [&](const Machine &one) { return one.readyAt && one.configs[application] == config; };
+    if (std::ranges::count_if(m_world.machines, isScout) > maxScouts)
+        violated(Check::Hold, machine, "is the third to try " + QByteArray::number(config) + ", which is held back");
 }
 
 void BudgetChecker::exits(const Machine &machine)
@@ -84,6 +102,25 @@ void BudgetChecker::interrupts(const Machine &machine, const Machine::Configs &n
     checkGate(machine, next);
     if (machine.isMaster)
         checkMaster(machine, next);
+    else
+        checkLastInService(machine, next);
+}
+
+/// The only instance in service is no canary while one without requests could be.
+void BudgetChecker::checkLastInService(const Machine &machine, const Machine::Configs &next)
+{
+    const auto isInService
+        = [this](const Machine &one) { return !one.isRetired && m_world.now() >= one.inServiceFrom; };
+    if (!isInService(machine) || std::ranges::count_if(m_world.machines, isInService) > 1)
+        return;
+    for (const size_t config : next) {
+        const auto couldTry = [&](const Machine &one) {
+            return isServing(one) && !one.isMaster && !m_triedBy[config].contains(one.number);
+        };
+        if (m_served[config].empty() && std::ranges::count(m_writes, config, &DirectWrite::config) > 0
+            && std::ranges::any_of(m_world.machines, couldTry))
+            violated(Check::Master, machine, "is alone in service, and the first to try " + QByteArray::number(config));
+    }
 }
 
 bool BudgetChecker::isServing(const Machine &machine) const
@@ -179,6 +216,10 @@ void BudgetChecker::tick(Registry &registry)
             m_servedAt[machine.number] = m_world.now();
             for (const size_t config : machine.configs)
                 m_served[config][machine.number] = m_world.now();
+            for (const size_t config : stored) {
+                if (m_triedBy[config].contains(machine.number) && m_served[config].empty())
+                    m_refusedBy[config].insert(machine.number);
+            }
             m_inTurn.erase(machine.number);
         }
         if (machine.runsSince.value_or(farAhead) < m_world.now() - maxWait)

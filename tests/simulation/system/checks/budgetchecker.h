@@ -32,6 +32,8 @@ private:
 
     void checkGate(const Machine &machine, const Machine::Configs &next);
     void checkMaster(const Machine &machine, const Machine::Configs &next);
+    void checkLastInService(const Machine &machine, const Machine::Configs &next);
+    void checkScouts(const Machine &machine, Script::Application application);
     void checkHold(const Machine::Configs &stored);
     void checkLag(const Machine &machine, const Machine::Configs &stored);
     void checkUndo();
@@ -49,6 +51,8 @@ private:
     std::set<size_t> m_inTurn; ///< The machines that Nesoi has interrupted, until they serve again
     std::map<size_t, std::map<size_t, VirtualTime>>
         m_served; ///< When each configuration has last served on each machine
+    std::map<size_t, std::set<size_t>> m_triedBy; ///< The machines that have started with each configuration
+    std::map<size_t, std::set<size_t>> m_refusedBy; ///< Those of them that have then served without it
     std::set<size_t> m_emergencies;
     std::set<size_t> m_everStored;
     std::set<size_t> m_rolledOutToMaster; ///< No other instance served when the rollout of these began.

@@ -146,7 +146,24 @@ Script masterAsCanary()
     return asEpisode(script, "flawed write");
 }
 
-constexpr std::array<NamedScript, 12> scripts{{
+Script outageDuringHold()
+{
+    Script script = service(4, second);
+    script.exitsWithoutDatabase = true;
+    store(script, eventTime, {.flaw = Script::Flaw::Stalls});
+    script.events.push_back({eventTime + 6 * minute, DatabaseFails, {0}, 15 * second});
+    return asEpisode(script, "flawed write");
+}
+
+Script lastInService()
+{
+    Script script = service(3, 3 * second);
+    script.events.push_back({eventTime - 20 * second, Maintenance, {0, 2}, 5 * minute});
+    store(script, eventTime, {.flaw = Script::Flaw::Stalls});
+    return asEpisode(script, "flawed write");
+}
+
+constexpr std::array<NamedScript, 14> scripts{{
     {"slow-start", Setup::Fallback, Check::Cost, slowStart},
     {"grown-start", Setup::Fallback, Check::Cost, grownStart},
     {"slow-rollout", Setup::Fallback, Check::Arrival, slowRollout},
@@ -159,6 +176,8 @@ constexpr std::array<NamedScript, 12> scripts{{
     {"frequent-writes", Setup::Budget, Check::Lag, frequentWrites},
     {"urgent-undo", Setup::Budget, Check::Undo, urgentUndo},
     {"master-as-canary", Setup::Budget, Check::Master, masterAsCanary},
+    {"outage-during-hold", Setup::Budget, Check::Hold, outageDuringHold},
+    {"last-in-service", Setup::Budget, Check::Master, lastInService},
 }};
 
 } // namespace
