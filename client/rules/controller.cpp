@@ -109,6 +109,8 @@ std::chrono::seconds Controller::observePlace(Ledger &ledger, const TurnPlace &p
     const bool startsAnyway = m_trial.isStarting() && (place.isServiceDown || place.mayStartWithIt);
     const bool isFree = reason == TurnReason::Waves || (reason == TurnReason::Budget && startsAnyway);
     ledger.observePlace(place, isFree && !isHealthy(), now);
+    if (m_program == Program::Prepared && needsWaitingVersion(now)) // That saves a start with the earlier version.
+        skipQueues(true, now);
     for (Ledger &other : m_ledgers) {
         if (hasWaited && ledger.awaitedVersion().empty())
             other.shareTurn(true);
@@ -370,7 +372,8 @@ Controller::Duration Controller::checked(bool isHealthy, Time now)
     m_reloads.processCheck(isHealthy, now);
     const Duration interval = m_trial.processCheck(isHealthy, now);
     shareHabits();
-    return isTrying() ? std::min<Duration>(interval, 1s) : interval; // The next turn waits for the result.
+    // The next turn waits for the result of a trial, and a program that has recovered must not become the scout.
+    return isTrying() || m_scout ? std::min<Duration>(interval, 1s) : interval;
 }
 
 /// Each ledger has its own memory, and the next run may use only some of the applications.

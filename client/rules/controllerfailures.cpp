@@ -100,7 +100,9 @@ bool Controller::needsWaitingVersion(Time now) const
     if (isHealthy() || std::ranges::any_of(m_ledgers, isInTrial))
         return false;
     // A liveness probe may stop the program each time before its failure is certain.
-    if (m_trial.isStarting() && std::ranges::any_of(m_ledgers, &Ledger::wasStoppedFailing))
+    const auto triesAtStart
+        = [](const Ledger &ledger) { return ledger.wasStoppedFailing() && !ledger.leavesTrialToScout(); };
+    if (m_trial.isStarting() && std::ranges::any_of(m_ledgers, triesAtStart))
         return true;
     return (m_trial.isFailing(now) || std::ranges::any_of(m_ledgers, &Ledger::restored)) && mayTryStored(now);
 }
@@ -172,9 +174,16 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     const bool wasReloading = hasCommand() && !isLoaded() && m_options.fallback > Duration();
     const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
     const bool mustNotRepeat = failure.exitCode == 0 && (isJob() || mayHaveFinished(now));
+    const bool isDown = failure.exitCode != 0 && (!isHealthy() || !m_options.hasHealthCheck);
+    // Without a health check, the nodes cannot tell whether the scout has succeeded.
+    const bool isScout = !m_options.hasHealthCheck || std::ranges::none_of(m_ledgers, &Ledger::leavesTrialToScout);
     if (isExplained || fallBack(failure, now) || wasReloading || restoreRotations(failure, now)
-        || (failure.exitCode != 0 && skipQueues(!isHealthy() || !m_options.hasHealthCheck, now)))
+        || (failure.exitCode != 0 && skipQueues(isDown && isScout, now)))
         return halt(mustNotRepeat ? Program::Stopping : Program::Restarting, now);
+    for (Ledger &ledger : m_ledgers) {
+        if (isDown && ledger.leavesTrialToScout())
+            ledger.noteExit();
+    }
     restore(failure, now);
     stop(now);
 }

@@ -41,6 +41,7 @@ struct QueueMember {
 
     // From the queue:
     bool cannotWrite = false; ///< It has failed to write the stored version of an application.
+    bool goesLast = false; ///< It is the master, or serves alone beside hosts that are out of service.
     BudgetUse use = BudgetUse::None;
     bool mayHaveTurn = false; ///< It has its turn, or may begin at any moment.
     BudgetUse lastDownFor = BudgetUse::None; ///< Its use when it last had no live host

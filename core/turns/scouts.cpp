@@ -23,6 +23,11 @@ bool isWithheld(const ReportedVersions &versions, const Record &stored)
     return versions.refuses(stored) || versions.lateState.value_or(LateState::Trying) != LateState::Trying;
 }
 
+bool keepsExiting(const Instance &instance)
+{
+    return instance.state == InstanceState::Crashed || instance.crashLoopEnd;
+}
+
 } // namespace
 
 void Scouts::count(const QueueMember &member, const ReportedVersions &versions, const Record &stored)
@@ -34,16 +39,17 @@ void Scouts::count(const QueueMember &member, const ReportedVersions &versions, 
         workedAt = std::max(workedAt, member.servedAt);
         return;
     }
-    if (!instance.report || hasExited(instance.state))
+    if (!instance.report || instance.state == InstanceState::Stopped)
         return;
     ++m_instances;
-    if (!isWithheld(versions, stored) || (versions.refuses(stored) && member.doubt == DoubtState::Comparing)) {
+    const bool isComparing = versions.refuses(stored) && member.doubt == DoubtState::Comparing;
+    if (instance.state != InstanceState::Crashed && (!isWithheld(versions, stored) || isComparing)) {
         if (member.isInterrupted) // A canary whose start hangs says nothing about an outage of the others.
             return;
         auto &[last, second] = m_scoutsFailSince;
         second = std::max(second, std::min(last, instance.since));
         last = std::max(last, instance.since);
-    } else if (instance.state == InstanceState::Unhealthy) {
+    } else if (instance.state == InstanceState::Unhealthy || keepsExiting(instance)) {
         m_failingSince = std::min(m_failingSince, instance.since);
         (member.isMaster ? m_failingMasters : m_failing).push_back(member.host());
     }
@@ -53,15 +59,19 @@ DoubtAdvice Scouts::adviceFor(const QueueMember &member, const ReportedVersions 
                               qint64 now) const
 {
     const Instance &instance = member.instance;
-    const bool hasEarlier = isWithheld(versions, stored);
+    const bool hasEarlier = isWithheld(versions, stored) || instance.state == InstanceState::Crashed;
     if (m_instances <= 1)
         return DoubtAdvice::Alone;
     if (!instance.report)
         return DoubtAdvice::Unheard;
-    if ((hasEarlier ? m_storedWorkedAt : m_earlierWorkedAt) > instance.since)
+    if (instance.state == InstanceState::Stopped) // Only the instance knows whether a liveness probe has done that.
+        return DoubtAdvice::Compare;
+    const qint64 failsSince = keepsExiting(instance) && member.servedAt != 0 ? member.servedAt : instance.since;
+    if ((hasEarlier ? m_storedWorkedAt : m_earlierWorkedAt) > failsSince)
         return DoubtAdvice::Follow;
-    const qint64 scoutFailsSince = m_scoutsFailSince.at(now < instance.since + timeWithOneScout ? 0 : 1);
-    if (!hasEarlier || instance.state != InstanceState::Unhealthy || isSameOutage(instance.since, scoutFailsSince))
+    const qint64 scoutFailsSince = m_scoutsFailSince.at(now < failsSince + timeWithOneScout ? 0 : 1);
+    const bool isFailing = instance.state == InstanceState::Unhealthy || keepsExiting(instance);
+    if (!hasEarlier || !isFailing || isSameOutage(failsSince, scoutFailsSince))
         return DoubtAdvice::Keep;
     return nominee(now) == member.host() ? DoubtAdvice::Compare : DoubtAdvice::Keep;
 }

@@ -189,6 +189,7 @@ void ServiceTurns::countBudget(Queue &queue, InstanceShare budget)
     queue.isDown = true;
     size_t spare = 0; // They serve, and use no budget.
     bool awaitsStart = false;
+    bool hasIdleHost = false;
     for (auto &[host, member] : queue.members) {
         decideUse(queue, member);
         const bool isInService = !member.instance.isOutOfService;
@@ -199,7 +200,10 @@ void ServiceTurns::countBudget(Queue &queue, InstanceShare budget)
         spare += isInService && isSpare ? 1 : 0;
         queue.isDown &= !isInService || (!member.instance.isAlive() && !member.hasTurn());
         awaitsStart |= member.isComing(longestStart, queue.readAt);
+        hasIdleHost |= !isInService && !member.isMaster && (member.instance.isAlive() || member.hasTurn());
     }
+    for (auto &[host, member] : queue.members)
+        member.goesLast = member.isMaster || (hasIdleHost && activity.size == 1 && !member.instance.isOutOfService);
     activity.limit = budget.batchOf(activity.size);
     if (activity.absent > 0) // A deploy may restart one instance after the other.
         activity.startTimeout *= std::max<qint64>(1, qint64(activity.size / activity.limit));
@@ -232,18 +236,18 @@ void ServiceTurns::enqueue(Queue &queue, const std::vector<QueueMember *> &membe
 {
     struct Admitted {
         QueueMember *member;
-        bool isMaster;
+        bool goesLast;
         qint64 since;
     };
     std::vector<Admitted> admitted;
     for (QueueMember *member : members) {
         std::optional<Admitted> entry;
         if (member->awaitsHostsSince && member->instance.isAlive() && m_order == TurnOrder::LongestWait)
-            entry = {member, member->isMaster, *member->awaitsHostsSince};
+            entry = {member, member->goesLast, *member->awaitsHostsSince};
         for (const auto &[application, versions] : member->versions) {
             const VersionTurns::Waiter *waiter = queue.changes.at(application).waiterOf(*member);
             if (waiter && waiter->isAdmitted && (!entry || waiter->since < entry->since))
-                entry = {member, waiter->isMaster, waiter->since};
+                entry = {member, waiter->goesLast, waiter->since};
         }
         if (entry)
             admitted.push_back(*entry);
@@ -252,7 +256,7 @@ void ServiceTurns::enqueue(Queue &queue, const std::vector<QueueMember *> &membe
     }
     std::ranges::stable_sort(admitted, {}, [](const Admitted &one) {
         const bool cannotWrite = one.member->cannotWrite;
-        return std::tuple(cannotWrite, one.isMaster, cannotWrite ? 0 : one.since);
+        return std::tuple(cannotWrite, one.goesLast, cannotWrite ? 0 : one.since);
     });
     for (size_t place = 0; const Admitted &one : admitted) {
         one.member->waitersAhead = place;

@@ -85,12 +85,12 @@ void VersionTurns::count(const QueueMember &member, const ReportedVersions &vers
     countProgress(member, versions);
     m_isUndo |= m_order == TurnOrder::LongestWait && turn && versions.hasRunBefore;
     m_hasNextCanary |= isAlive && awaitsFirstTrial && !cannotWrite;
-    if (!member.isMaster) {
+    if (!member.goesLast) {
         m_hasReplica |= isAlive ? awaitsFirstTrial || versions.lateState
                                 : member.use != BudgetUse::None && !versions.blames(*m_application);
         m_newestOnReplica = std::max(m_newestOnReplica, isAlive ? versions.used : 0);
     }
-    if (m_stoppedCanary.isEmpty() && member.isBetweenRuns() && !member.isMaster && !versions.refuses(*m_application))
+    if (m_stoppedCanary.isEmpty() && member.isBetweenRuns() && !member.goesLast && !versions.refuses(*m_application))
         m_stoppedCanary = member.host();
     m_isStartingWithIt |= turn == Trying && !isAlive && member.use != BudgetUse::None && !member.isBetweenRuns();
     if (!isAlive || (!awaitsFirstTrial && turn != Suspected))
@@ -99,7 +99,7 @@ void VersionTurns::count(const QueueMember &member, const ReportedVersions &vers
     if (m_order == TurnOrder::LongestWait) {
         // Compat(0.5.0): Its instances do not say since when they wait, and each write puts them behind all others.
         waiter.since = versions.turnSince != 0 ? versions.turnSince : versions.turnVersion;
-        waiter.isMaster = member.isMaster;
+        waiter.goesLast = member.goesLast;
     }
     m_candidates.push_back({&member, turn == Suspected, member.cannotWrite, waiter});
 }
@@ -163,19 +163,19 @@ void VersionTurns::rankWaiters()
     for (Candidate &candidate : m_candidates) {
         Waiter &waiter = candidate.waiter;
         if (m_now > waiter.since + maxWaitOfMaster && m_newestOnReplica > waiter.since && m_refusals == 0)
-            waiter.isMaster = false;
+            waiter.goesLast = false;
     }
     std::ranges::stable_sort(m_candidates, {}, [](const Candidate &one) {
-        return std::tuple(one.waiter.isMaster, one.cannotWrite, one.cannotWrite ? 0 : one.waiter.since);
+        return std::tuple(one.waiter.goesLast, one.cannotWrite, one.cannotWrite ? 0 : one.waiter.since);
     });
     std::array<size_t, 2> counts{};
     for (Candidate &candidate : std::exchange(m_candidates, {})) {
         const Trials &trials = candidate.isSecondTrial ? m_second : m_first;
         Waiter &waiter = candidate.waiter;
         waiter.rank = counts.at(candidate.isSecondTrial ? 1 : 0)++;
-        waiter.needsCanary = !trials.hasPassed && (!m_isUndo || candidate.isSecondTrial || waiter.isMaster);
+        waiter.needsCanary = !trials.hasPassed && (!m_isUndo || candidate.isSecondTrial || waiter.goesLast);
         const bool isCanary
-            = waiter.rank == 0 && !trials.isRunning && !trials.isDeferred && !(waiter.isMaster && m_hasReplica);
+            = waiter.rank == 0 && !trials.isRunning && !trials.isDeferred && !(waiter.goesLast && m_hasReplica);
         waiter.isAdmitted = !trials.isHeld && (isCanary || !waiter.needsCanary);
         m_waiters.emplace(candidate.member->host(), waiter);
     }

@@ -33,7 +33,7 @@ public:
     struct Waiter {
         size_t rank = 0; ///< The number of those that would be canaries before it
         qint64 since = 0; ///< The oldest version that it has not tried
-        bool isMaster = false;
+        bool goesLast = false;
         bool needsCanary = true;
         bool isAdmitted = false; ///< It waits only for the budget.
     };

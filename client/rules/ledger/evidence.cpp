@@ -48,7 +48,7 @@ bool Evidence::mayBeSlow() const
 bool Evidence::hadUnfairTrial(Duration startTime) const
 {
     const bool hadTooLittleTime = mayBeSlow() && m_missedStart < 2 * startTime;
-    return hadTooLittleTime || (m_hasArrivedInOutage && !mayBeGood());
+    return hadTooLittleTime || ((m_hasArrivedInOutage || m_haveOthersFailed) && !mayBeGood());
 }
 
 } // namespace nesoi::client

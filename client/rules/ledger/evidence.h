@@ -22,6 +22,8 @@ public:
     void inherit(const Evidence &sameContent);
     /// The program was already failing when it got the version.
     void arrivedInOutage() { m_hasArrivedInOutage = true; }
+    /// The program was starting when it got the version, and no other instance served.
+    void arrivedWhileOthersFailed() { m_haveOthersFailed = true; }
     void exited(Time now);
     /// The program was given up before its health check had passed. waited: since its start.
     void missedStart(Duration waited) { m_missedStart = waited; }
@@ -56,6 +58,7 @@ private:
     int m_exits = 0;
     int m_secondTrials = 0;
     bool m_hasArrivedInOutage = false;
+    bool m_haveOthersFailed = false;
     bool m_hasLostComparison = false;
     bool m_hasDiscardedFailures = false;
     bool m_hasRetriedReload = false;

@@ -137,7 +137,9 @@ public:
     /// Something else stops the failing program. Returns true if another version is worth a trial, because
     /// this one was stopped before, without any health in between.
     [[nodiscard]] bool noteStop();
-    /// Returns whether noteStop() or skipQueue() has noted the version that the program has.
+    /// The program has failed with its version, so its next start may try a withheld one.
+    void noteExit() { m_stoppedVersion = usedVersion(); }
+    /// Returns whether noteStop(), noteExit() or skipQueue() has noted the version that the program has.
     [[nodiscard]] bool wasStoppedFailing() const
     {
         return !m_stoppedVersion.empty() && m_stoppedVersion == usedVersion();
@@ -226,6 +228,8 @@ public:
     [[nodiscard]] bool isUnwritable() const;
     /// Returns whether the stored version waits for a turn that could begin now.
     [[nodiscard]] bool mayBeginTurn() const;
+    /// Returns whether the stored version is held back, and no node has chosen this instance to try it.
+    [[nodiscard]] bool leavesTrialToScout() const;
     /// Returns whether the stored version has just failed its first trial, and no other application was part of that.
     [[nodiscard]] bool hasFailedAlone() const;
     /// Returns the state of the stored version if tryTogether() has begun its trial. Otherwise returns nothing.

@@ -21,7 +21,7 @@ void Ledger::observePlace(const TurnPlace &place, bool isFree, Time now)
         return;
     // A program that is starting cannot tell whether it would have failed like the others.
     if (place.isServiceDown && m_loadedAt)
-        evidenceOf(*storedEntry()).arrivedInOutage();
+        evidenceOf(*storedEntry()).arrivedWhileOthersFailed();
     beginTurn();
 }
 
@@ -37,6 +37,7 @@ bool Ledger::skipQueue(bool evenIfHeld)
         return false;
     m_stoppedVersion = usedVersion(); // A liveness probe may cut this trial short.
     beginTurn();
+    m_company = Company::None; // All instances may be doing this, and only one should try versions together.
     return true;
 }
 
@@ -44,6 +45,12 @@ void Ledger::losePatience(Time now)
 {
     if (mayBeginTurn() && m_turn.losePatience(m_options.lot, now))
         beginTurn();
+}
+
+bool Ledger::leavesTrialToScout() const
+{
+    const std::optional<DoubtAdvice> advice = m_turn.place().scoutAdvice;
+    return mayBeginTurn() && m_turn.place().isHeld && (advice == DoubtAdvice::Keep || advice == DoubtAdvice::Unheard);
 }
 
 bool Ledger::mayBeginTurn() const
