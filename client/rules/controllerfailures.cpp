@@ -100,8 +100,9 @@ bool Controller::needsWaitingVersion(Time now) const
     if (isHealthy() || std::ranges::any_of(m_ledgers, isInTrial))
         return false;
     // A liveness probe may stop the program each time before its failure is certain.
-    const auto triesAtStart
-        = [](const Ledger &ledger) { return ledger.wasStoppedFailing() && !ledger.leavesTrialToScout(); };
+    const auto triesAtStart = [](const Ledger &ledger) {
+        return ledger.wasStoppedFailing() && ledger.mayBeginTurn() && !ledger.leavesTrialToScout();
+    };
     if (m_trial.isStarting() && std::ranges::any_of(m_ledgers, triesAtStart))
         return true;
     return (m_trial.isFailing(now) || std::ranges::any_of(m_ledgers, &Ledger::restored)) && mayTryStored(now);

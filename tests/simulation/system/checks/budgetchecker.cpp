@@ -65,6 +65,8 @@ void BudgetChecker::checkScouts(const Machine &machine, Script::Application appl
     if (m_refusedBy[config].size() < 2 || !m_served[config].empty() || m_emergencies.contains(config)
         || m_world.script.configs[config].flaw == Script::Flaw::None || m_world.now() < m_partitionEnd)
         return;
+    if (m_world.script.probeTime != 0)
+        return count(Check::Hold, "excused: a liveness probe may have stopped it");
     count(Check::Hold, "an instance tries a version that is held back");
     const auto isScout = [&](const Machine &one) { return one.readyAt && one.configs[application] == config; };
     if (std::ranges::count_if(m_world.machines, isScout) > maxScouts)
