@@ -271,7 +271,7 @@ void ApplicationWatch::processTransition(const Ledger::Transition &transition)
     // After two quick changes, the version to which the program has returned can fail, too.
     const bool isSecond = m_ledger.memory().refusal.value_or(RefusedVersion()).version > version;
     if (hasFailed)
-        log((to.offer->isCandidate() && isOfRollout(version) ? "The rollout of " : "") + name
+        log((to.offer->isCandidate() && (to.isOfRollout() || hasMissedRollout()) ? "The rollout of " : "") + name
             + (isSecond ? " fails, too: " : " is refused: ") + to.failure.detail
             + (isOfReload ? " The old files come back." : " The program gets the last good version.")
             + (to.evidence.mayBeSlow() ? " If it only needs longer to start, use --start-timeout." : ""));
@@ -294,10 +294,10 @@ void ApplicationWatch::processTransition(const Ledger::Transition &transition)
         log(m_path + ": " + to.offer->configuration.warning);
 }
 
-/// Returns whether a version that is tried like a candidate comes from a rollout.
-bool ApplicationWatch::isOfRollout(const std::string &version) const
+/// Otherwise a stored version that is tried like a candidate is a direct write.
+bool ApplicationWatch::hasMissedRollout() const
 {
-    return version != m_ledger.storedVersion() || m_ledger.turn().reason() == TurnReason::Waves;
+    return m_ledger.turn().reason() == TurnReason::Waves;
 }
 
 std::string ApplicationWatch::lateState() const
@@ -339,9 +339,10 @@ bool ApplicationWatch::write(const SharedOffer &offer, bool isStart)
             m_ledger.keepFiles(m_options.keepsVersions() ? m_copy.read() : withRecordedVersion(m_copy.read()));
         return false;
     }
+    const bool isOfRollout = offer->version() != m_ledger.storedVersion() || hasMissedRollout();
     if (offer->isCandidate() && offer != m_ledger.written())
-        log(std::string("The program is trying ") + (isOfRollout(offer->version()) ? "the rollout of " : "") + m_path
-            + " (version " + offer->version() + ").");
+        log(std::string("The program is trying ") + (isOfRollout ? "the rollout of " : "") + m_path + " (version "
+            + offer->version() + ").");
     const bool mayBeInNewFile = m_file.owesReload() || m_options.isInTemplate(m_application);
     if (m_options.reloads() && mayBeInNewFile && m_ledger.memory().versions.empty())
         m_ledger.setOriginal(std::make_shared<const Offer>(

@@ -71,7 +71,7 @@ private:
     void useLocalCopy(const std::string &reason);
     void followRollout();
     void processTransition(const Ledger::Transition &transition);
-    [[nodiscard]] bool isOfRollout(const std::string &version) const;
+    [[nodiscard]] bool hasMissedRollout() const;
     [[nodiscard]] std::optional<Error> writeFile(const SharedOffer &offer, bool isStart);
 
     const RunOptions::Application &m_application;
