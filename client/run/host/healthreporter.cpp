@@ -28,6 +28,12 @@ std::string trialsIn(const JsonMembers &report)
     return printCompact(jsonObject(trials));
 }
 
+std::string versionsIn(const JsonMembers &report)
+{
+    const auto found = report.find(host_attribute::used);
+    return found == report.end() ? std::string() : printCompact(found->second);
+}
+
 std::string withRemark(const std::string &reason, const std::string &remark)
 {
     constexpr std::size_t maxSize = 300; // Nodes refuse a longer reason.
@@ -82,10 +88,16 @@ void HealthReporter::update(JsonMembers attributes)
     if (haveSameValues(jsonObject(m_report), jsonObject(attributes)))
         return;
     m_report = std::move(attributes);
-    if (report->state != m_sentState || trialsIn(m_report) != m_sentTrials)
+    if (isUrgent(report->state))
         schedule(std::max(report->dueAt, Clock::now()));
     else if (!m_rule.hasEnded())
-        schedule(std::max(report->dueAt, m_sentAt + (isFailure ? 3 * m_interval : 2s))); // Each error may differ.
+        schedule(std::max(report->dueAt, m_sentAt + (isFailure ? m_failurePause : 2s)));
+}
+
+bool HealthReporter::isUrgent(InstanceState state) const
+{
+    return state != m_sentState || trialsIn(m_report) != m_sentTrials
+        || (!m_rule.hasEnded() && versionsIn(m_report) != m_sentVersions);
 }
 
 bool HealthReporter::setRemark(std::string remark)
@@ -143,7 +155,10 @@ void HealthReporter::send(Message message)
         if (report->state == InstanceState::Crashed)
             members["uptime_ms"] = jsonNumber(1 + (report->since - m_startedAt) / 1ms);
         request.body = printCompact(jsonObject(members));
+        // The first error is often only that of a start. But each error may differ, so the pauses grow.
+        m_failurePause = std::min<Clock::duration>(isUrgent(report->state) ? 1s : 2 * m_failurePause, 3 * m_interval);
         m_sentState = report->state;
+        m_sentVersions = versionsIn(m_report);
         m_sentTrials = trialsIn(m_report);
     } else if (!m_etag.empty()) {
         request.fields.push_back("If-Match: " + m_etag);

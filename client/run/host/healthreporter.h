@@ -42,6 +42,7 @@ private:
     enum class Message { State, Failure, SharedName, Deletion };
 
     void schedule(Clock::time_point time);
+    [[nodiscard]] bool isUrgent(InstanceState state) const;
     [[nodiscard]] Message nextMessage() const;
     void send(Message message);
     void receive(const HttpResponse &response, Message message);
@@ -59,6 +60,8 @@ private:
     std::string m_etag; ///< Of a SharedName, whose deletion must not hit a report of the other instance
     std::optional<InstanceState> m_sentState;
     std::string m_sentTrials;
+    std::string m_sentVersions;
+    Clock::duration m_failurePause{}; ///< Between two reports that differ only in their words
     Clock::time_point m_startedAt = Clock::now();
     Clock::time_point m_sentAt;
     std::size_t m_sentTo = 0; ///< Index in Nodes::urls

@@ -3,6 +3,8 @@
 
 """What nesoi run reports about a failing health check, and how nesoi shows it."""
 
+import time
+
 from support.client.screen import Screen
 from support.patience import eventually
 from support.policies import PolicyTest
@@ -16,10 +18,10 @@ class HealthReports(PolicyTest):
         self.admin.write_text(self.node.token)
         self.node.put("/app/mail", {"config": "good"})
 
-    def start_instance(self, host: str, *arguments: object) -> Client:
+    def start_instance(self, host: str, *arguments: object, ttl: int = 2) -> Client:
         options = "--app", "mail", "--srv", f"mail/{host}", "--token-file", self.admin
         token = self.call(self.node, "token", "create", host, "--preset", "instance", *options)
-        return self.start_client(self.node, "run", "--srv", f"mail/{host}", "--endpoint", "a=b://c", "--ttl", 2,
+        return self.start_client(self.node, "run", "--srv", f"mail/{host}", "--endpoint", "a=b://c", "--ttl", ttl,
                                  *arguments, environment={"NESOI_TOKEN": token.stdout.strip()})
 
     def await_summary(self, text: str) -> None:
@@ -49,6 +51,36 @@ class HealthReports(PolicyTest):
         eventually("both failures have ended",
                    lambda: self.node.get("/instances?path=/srv/mail")["counts"] == {"serving": 1, "stopped": 1})
         eventually("only the report of the stop is left", self.has_one_report)
+
+    def test_a_new_version_and_a_new_error_are_reported_within_one_ttl(self):
+        def await_instance(what, matches):
+            eventually(what, lambda: matches(self.node.get("/instances?path=/srv/mail")["instances"][0]))
+
+        code = self.folder / "code"
+        code.write_text("0")
+        client = self.start_instance("m1", "--app", f"mail={self.folder}/mail.json", "--on-change", "restart",
+                                     "--drain", 0, "--check-command", f"sh -c 'exit $(cat {code})'", *self.program(),
+                                     ttl=15)
+        client.await_output("is registered")
+        code.write_text("7")
+        await_instance("the first error", lambda one: "exit code 7" in one["reason"])
+        start = time.monotonic()
+        version = self.node.put("/app/mail", {"config": "new"})["updated_at"]
+        await_instance("the new version", lambda one: one["applications"]["/app/mail"]["version"] == version)
+        code.write_text("8")
+        await_instance("the second error", lambda one: "exit code 8" in one["reason"])
+        self.assertLess(time.monotonic() - start, 14)
+
+    def test_an_overtaken_write_is_not_called_a_rollout(self):
+        self.node.put("/policies/mail", {"name": "mail", "covers": "/srv/mail", "restart_budget": 1})
+        file = self.folder / "mail.json"
+        client = self.start_instance("m1", "--app", f"mail={file}", "--on-change", "restart", "--drain", 0,
+                                     "--start-timeout", 5, "--check-command", f"grep -q good {file}", *self.program())
+        client.await_output("is registered")
+        bad = self.node.put("/app/mail", {"config": "bad"})["updated_at"]
+        client.await_output("The program is trying /app/mail")
+        self.node.put("/app/mail", {"config": "good again"})
+        client.await_output(f"nesoi: /app/mail (version {bad}) is refused")
 
     def test_a_bad_change_is_named_but_not_the_output_of_the_command(self):
         file = self.folder / "mail.json"

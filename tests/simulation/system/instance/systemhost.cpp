@@ -194,9 +194,13 @@ void SystemHost::sendHealth(RegistryNode &node, const client::ReportRule::Report
     const auto isSameTrial = [](const Notes::Application &a, const Notes::Application &b) {
         return a.late == b.late && a.refusal == b.refusal;
     };
-    const bool isUrgent = !m_sent || m_sent->state != report.state || m_sent->notes.doubt != m_notes.doubt
+    const bool hasOtherVersions = m_sent && !m_rule.hasEnded()
+        && !std::ranges::equal(m_sent->notes.applications, m_notes.applications, {}, &Notes::Application::used,
+                               &Notes::Application::used);
+    const bool isUrgent = !m_sent || hasOtherVersions || m_sent->state != report.state
+        || m_sent->notes.doubt != m_notes.doubt
         || !std::ranges::equal(m_sent->notes.applications, m_notes.applications, isSameTrial);
-    const VirtualTime pause = health == m_sent ? 100 * second : isFailure ? m_world.script.ttl : 2 * second;
+    const VirtualTime pause = health == m_sent ? 100 * second : isFailure ? m_failurePause : 2 * second;
     if (m_world.steadyNow() < report.dueAt || (!isUrgent && m_world.now() < m_sentAt + pause))
         return;
     ConfigValue object = attributes();
@@ -214,6 +218,7 @@ void SystemHost::sendHealth(RegistryNode &node, const client::ReportRule::Report
         object.set(host_attribute::action, m_action->toJson());
     node.put(m_machine.host.part(ResourceKind::Health), toByteArray(printCompact(object)));
     m_hasFloor = floorOf(node.store(), m_machine.host.collection()) > 0;
+    m_failurePause = std::min<VirtualTime>(isUrgent ? second : 2 * m_failurePause, m_world.script.ttl);
     m_sent = health;
     m_sentAt = m_world.now();
 }

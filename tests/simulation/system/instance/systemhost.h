@@ -91,6 +91,7 @@ private:
     VirtualTime m_expiresAt = 0;
     std::optional<Health> m_sent;
     VirtualTime m_sentAt = longAgo;
+    VirtualTime m_failurePause = 0;
 };
 
 } // namespace nesoi::simulation
