@@ -73,6 +73,8 @@ private:
     [[nodiscard]] bool isOfApplication() const { return m_subject.kind() == ResourceKind::Application; }
     [[nodiscard]] std::set<StatusGap> findGaps(const std::vector<Instance> &instances, qsizetype printed) const;
     [[nodiscard]] QJsonArray findOutages(const std::vector<Instance> &instances) const;
+    void findAbsences(const std::vector<Instance> &instances);
+    [[nodiscard]] QString explainWait(const Instance &instance, const ReportedVersions::Map &reported) const;
     [[nodiscard]] QJsonObject describe(const Instance &instance);
     [[nodiscard]] QJsonObject describeUse(const Instance &instance, const ResourcePath &application,
                                           const ReportedVersions &versions);
@@ -82,6 +84,7 @@ private:
     const Read &m_read;
     const ResourcePath &m_subject;
     QHash<ResourcePath, qint64> m_candidates; ///< The results of candidateOf().
+    QHash<ResourcePath, QByteArray> m_absences; ///< For each service, a host that its turns may wait for
 };
 
 Response InstanceList::print()
@@ -91,6 +94,7 @@ Response InstanceList::print()
     if (!isOfApplication() || mayRead(m_read.access, m_subject.text()))
         instances = instancesOf(m_node.store, isAlive, m_subject, {.now = m_node.liveness.now()});
     std::erase_if(instances, [this](const Instance &one) { return !mayRead(m_read.access, one.path.text()); });
+    findAbsences(instances);
 
     QJsonObject counts;
     QByteArray rows;
@@ -158,6 +162,26 @@ QJsonArray InstanceList::findOutages(const std::vector<Instance> &instances) con
     return outages;
 }
 
+void InstanceList::findAbsences(const std::vector<Instance> &instances)
+{
+    const qint64 now = m_node.liveness.now();
+    for (const Instance &instance : instances) {
+        const bool isGone = hasExited(instance.state) && now > instance.since + instance.startTimeout();
+        if (instance.report && !instance.isAlive() && !instance.isOutOfService && !isGone)
+            m_absences.insert(instance.path.collection(), instance.path.text());
+    }
+}
+
+/// Returns a space and a sentence, or nothing.
+QString InstanceList::explainWait(const Instance &instance, const ReportedVersions::Map &reported) const
+{
+    const QByteArray absent = m_absences.value(instance.path.collection());
+    const auto waits = [](const auto &entry) { return entry.second.turnState == TurnState::Waiting; };
+    if (absent.isEmpty() || !instance.isAlive() || std::ranges::none_of(reported, waits))
+        return {};
+    return u" The turn may wait for %1, which does not serve."_s.arg(QLatin1StringView(absent));
+}
+
 QJsonObject InstanceList::describe(const Instance &instance)
 {
     QJsonArray labels;
@@ -186,10 +210,11 @@ QJsonObject InstanceList::describe(const Instance &instance)
         if (const auto state = parseEnumName<TurnState>(turnStateNames, entry.at("state").text))
             addToUse(entry.key, u"turn", nameAmong(turnStateNames, *state));
     }
+    const QString reason = explainInstance(m_node.store, instance, reported, mayName) + explainWait(instance, reported);
     return {{u"host"_s, QString::fromLatin1(instance.path.text())},
             {u"state"_s, nameAmong(instanceStateNames, instance.state)},
             {u"since"_s, QString::fromLatin1(momentText(instance.since))},
-            {u"reason"_s, explainInstance(m_node.store, instance, reported, mayName)},
+            {u"reason"_s, reason},
             {u"labels"_s, labels},
             {u"out_of_service"_s, instance.isOutOfService},
             {u"conditions"_s, conditions},
