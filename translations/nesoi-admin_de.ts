@@ -7718,9 +7718,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Wenn das anhält, sehen Sie in den Logs der Instanzen nach.</translation>
     </message>
     <message>
-        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
-        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
-        <translation>Wenn die Instanzen diese Änderung brauchen, geben Sie sie mit nesoi undo --emergency und der gespeicherten Version an alle weiter. Andernfalls sehen Sie in ihren Logs nach.</translation>
+        <source>Check the services that the instances depend on, and see their logs. Nesoi tries that change by itself, and keeps it if it helps.</source>
+        <translation>Prüfen Sie die Dienste, von denen die Instanzen abhängen, und sehen Sie in den Logs der Instanzen nach. Nesoi probiert diese Änderung selbst aus und behält sie, wenn sie hilft.</translation>
     </message>
     <message>
         <source>Nesoi withholds a change of %1 from failing instances.</source>

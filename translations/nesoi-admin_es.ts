@@ -7718,9 +7718,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Si esto se prolonga, consulte los registros de las instancias.</translation>
     </message>
     <message>
-        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
-        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
-        <translation>Si las instancias necesitan ese cambio, entrégueselo a todas con nesoi undo --emergency y la versión guardada. Si no, consulte sus registros.</translation>
+        <source>Check the services that the instances depend on, and see their logs. Nesoi tries that change by itself, and keeps it if it helps.</source>
+        <translation>Compruebe los servicios de los que dependen las instancias y consulte los registros de estas. Nesoi prueba ese cambio por sí mismo y lo conserva si ayuda.</translation>
     </message>
     <message>
         <source>Nesoi withholds a change of %1 from failing instances.</source>

@@ -7718,9 +7718,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Si cela dure, consultez les journaux des instances.</translation>
     </message>
     <message>
-        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
-        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
-        <translation>Si les instances ont besoin de cette modification, transmettez-la à toutes avec nesoi undo --emergency et la version enregistrée. Sinon, consultez leurs journaux.</translation>
+        <source>Check the services that the instances depend on, and see their logs. Nesoi tries that change by itself, and keeps it if it helps.</source>
+        <translation>Vérifiez les services dont dépendent les instances et consultez les journaux de celles-ci. Nesoi essaie lui-même cette modification et la conserve si elle résout le problème.</translation>
     </message>
     <message>
         <source>Nesoi withholds a change of %1 from failing instances.</source>

@@ -7614,9 +7614,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>この状態が続く場合は、インスタンスのログを確認してください。</translation>
     </message>
     <message>
-        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
-        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
-        <translation>インスタンスにその変更が必要な場合は、保存済みのバージョンを指定して nesoi undo --emergency を実行し、すべてに適用してください。そうでない場合は、ログを確認してください。</translation>
+        <source>Check the services that the instances depend on, and see their logs. Nesoi tries that change by itself, and keeps it if it helps.</source>
+        <translation>インスタンスが依存するサービスと、インスタンスのログを確認してください。Nesoi はその変更を自動的に試し、効果があればそのまま使用します。</translation>
     </message>
     <message>
         <source>Nesoi withholds a change of %1 from failing instances.</source>

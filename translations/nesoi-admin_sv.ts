@@ -7718,9 +7718,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Se instansernas loggar om det dröjer.</translation>
     </message>
     <message>
-        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
-        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
-        <translation>Om instanserna behöver den ändringen, ge den till alla med nesoi undo --emergency och den sparade versionen. Se annars deras loggar.</translation>
+        <source>Check the services that the instances depend on, and see their logs. Nesoi tries that change by itself, and keeps it if it helps.</source>
+        <translation>Kontrollera tjänsterna som instanserna är beroende av och se instansernas loggar. Nesoi provar själv den ändringen och behåller den om den hjälper.</translation>
     </message>
     <message>
         <source>Nesoi withholds a change of %1 from failing instances.</source>

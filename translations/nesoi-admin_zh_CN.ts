@@ -7614,9 +7614,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>如果这种情况持续，请查看实例的日志。</translation>
     </message>
     <message>
-        <source>If the instances need that change, give it to all of them with nesoi undo --emergency and the stored version. Otherwise see their logs.</source>
-        <extracomment>The words with dashes are options, and &quot;nesoi undo&quot; is a command.</extracomment>
-        <translation>如果实例需要该更改，请使用 nesoi undo --emergency 并指定已存储的版本，将其下发给所有实例。否则请查看它们的日志。</translation>
+        <source>Check the services that the instances depend on, and see their logs. Nesoi tries that change by itself, and keeps it if it helps.</source>
+        <translation>请检查实例所依赖的服务，并查看实例的日志。Nesoi 会自行尝试该更改，如果有效则予以保留。</translation>
     </message>
     <message>
         <source>Nesoi withholds a change of %1 from failing instances.</source>

@@ -108,7 +108,8 @@ StatusTexts::Description StatusTexts::describeType(StatusType type, const QJsonO
                 tr("If this lasts, see the logs of the instances.")};
     case ServiceDown:
         return {tr("No host is usable (expired: %1, out of service: %2).")
-                    .arg(details.number(u"expired"), details.number(u"maintenance")),
+                        .arg(details.number(u"expired"), details.number(u"maintenance"))
+                    + actionText(object),
                 tr("Start an instance, or put a host back into service."),
                 //: State of a service that has no usable host.
                 tr("down")};
@@ -300,9 +301,8 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
         return explain(tr("Just before, %1 was changed.").arg(application),
                        tr("Review that change, and undo it if it is the cause."));
     case VersionWithheld:
-        //: The words with dashes are options, and "nesoi undo" is a command.
-        return advise(tr("If the instances need that change, give it to all of them with nesoi undo --emergency and "
-                         "the stored version. Otherwise see their logs."));
+        return advise(tr("Check the services that the instances depend on, and see their logs. Nesoi tries that change "
+                         "by itself, and keeps it if it helps."));
     case ApplicationMissing:
         return advise(tr("Create %1, or correct --app of these instances.").arg(application));
     case ApplicationGone:

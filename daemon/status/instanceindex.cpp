@@ -27,6 +27,8 @@ const InstanceIndex::Groups &groupsIn(const GroupsByApplication &all, const Reso
 void leaveGroup(GroupsByApplication &all, const ResourcePath &application, const ReportedVersions &versions,
                 const QByteArray &host)
 {
+    if (!all.contains(application))
+        return;
     InstanceIndex::Groups &groups = all[application];
     groups[versions].erase(host);
     if (groups[versions].empty())
@@ -54,9 +56,8 @@ QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &ho
             services.remove(service);
         if (services.isEmpty())
             m_services.remove(application);
-        leaveGroup(m_applications, application, versions, host.text());
-        if (versions.turnState == TurnState::Held)
-            leaveGroup(m_absentHeld, application, versions, host.text());
+        for (GroupsByApplication *all : {&m_applications, &m_absent, &m_crashed})
+            leaveGroup(*all, application, versions, host.text());
         if (const auto old = m_oldInstances.find(application);
             old != m_oldInstances.end() && old->remove(host.text()) > 0 && old->isEmpty())
             m_oldInstances.erase(old);
@@ -82,8 +83,9 @@ QSet<ResourcePath> InstanceIndex::put(const Store &store, const ResourcePath &ho
             m_slowHosts[host.text()] = startTimeout;
             m_startTimeouts[application].insert(startTimeout);
         }
-        if (instance->report && versions.turnState == TurnState::Held)
-            m_absentHeld[application][versions].insert(host.text());
+        if (instance->report && !instance->isAlive() && !versions.isOnlyWaiting())
+            (instance->state == InstanceState::Crashed ? m_crashed : m_absent)[application][versions].insert(
+                host.text());
         if (!instance->isAlive() || versions.isOnlyWaiting())
             continue;
         m_applications[application][versions].insert(host.text());
@@ -106,9 +108,26 @@ const InstanceIndex::Groups &InstanceIndex::groupsOf(const ResourcePath &applica
     return groupsIn(m_applications, application);
 }
 
-const InstanceIndex::Groups &InstanceIndex::absentHeldOf(const ResourcePath &application) const
+InstanceIndex::Absent InstanceIndex::absentOf(const Record &application) const
 {
-    return groupsIn(m_absentHeld, application);
+    Absent absent;
+    const qint64 stored = application.time.toMicroseconds();
+    for (const GroupsByApplication *all : {&m_absent, &m_crashed}) {
+        for (const auto &[versions, hosts] : groupsIn(*all, application.path())) {
+            const std::optional<TurnState> turn = versions.turnFor(application);
+            const bool refuses = versions.refuses(application);
+            if (all == &m_crashed && !turn && !refuses && versions.used != stored)
+                continue;
+            absent.total += std::ssize(hosts);
+            if (turn == TurnState::Held && versions.used < stored) {
+                absent.held += std::ssize(hosts);
+                absent.heldWith = versions.used;
+            } else if (refuses && !versions.isUnwritable) {
+                absent.refusing += std::ssize(hosts);
+            }
+        }
+    }
+    return absent;
 }
 
 std::vector<ResourcePath> InstanceIndex::applicationsOf(const ResourcePath &host) const

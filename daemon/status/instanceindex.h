@@ -40,8 +40,15 @@ public:
     /// Returns those of these services that the application isUsedIn(). It looks through the smaller of the two sets.
     [[nodiscard]] QByteArrayList servicesOf(const ResourcePath &application, const QSet<QByteArray> &among) const;
     [[nodiscard]] const Groups &groupsOf(const ResourcePath &application) const;
-    /// Returns the same for the instances that do not serve, and report a hold.
-    [[nodiscard]] const Groups &absentHeldOf(const ResourcePath &application) const;
+    /// The numbers of an application's instances that report why they do not serve.
+    struct Absent {
+        qint64 total
+            = 0; ///< A crashed instance may have been replaced, so it counts only if it knows the stored version.
+        qint64 refusing = 0;
+        qint64 held = 0;
+        qint64 heldWith = 0; ///< A version that those run
+    };
+    [[nodiscard]] Absent absentOf(const Record &application) const;
     [[nodiscard]] std::vector<ResourcePath> applicationsOf(const ResourcePath &host) const; ///< Only of a live host.
     /// Returns the longest Instance::startTimeout() of an application's instances, in any state but stopped.
     [[nodiscard]] qint64 startTimeoutOf(const ResourcePath &application) const;
@@ -63,7 +70,8 @@ private:
     QHash<QByteArray, std::shared_ptr<const Token>> m_forbidden;
     QHash<ResourcePath, QMap<QByteArray, OldInstance>> m_oldInstances;
     QHash<ResourcePath, Groups> m_applications;
-    QHash<ResourcePath, Groups> m_absentHeld;
+    QHash<ResourcePath, Groups> m_absent; ///< Without m_crashed
+    QHash<ResourcePath, Groups> m_crashed;
     QHash<ResourcePath, QHash<QByteArray, qint64>> m_services; ///< With the numbers of their instances.
     QHash<QByteArray, std::vector<std::pair<ResourcePath, ReportedVersions>>> m_hosts; ///< None is empty.
     QHash<QByteArray, qint64> m_slowHosts; ///< Those of m_hosts whose start timeout is above the default, with it.

@@ -369,13 +369,10 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     }
     if (m_lags[path].isEmpty())
         m_lags.remove(path);
-    qint64 absent = 0; // A hold matters most if its instances do not serve.
-    for (const auto &[versions, hosts] : m_instances.absentHeldOf(path)) {
-        if (versions.turnFor(application) && versions.used < counts.version) {
-            absent += std::ssize(hosts);
-            heldWith = versions.used;
-        }
-    }
+    const InstanceIndex::Absent absent = m_instances.absentOf(application);
+    const qint64 instances = counts.total() + absent.total;
+    if (absent.held > 0) // A hold matters most if its instances do not serve.
+        heldWith = absent.heldWith;
     if (counts.workingVersion == 0)
         counts.workingVersion = heldWith.value_or(0);
     counts.workingHash = m_suspects.hashOf(path, counts.workingVersion);
@@ -393,17 +390,17 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
         entries.push_back({StatusType::ApplicationDeleted, path.text(), details, counts.version});
     }
     if (counts.refused > 0 || heldWith) {
-        const qint64 heldBack = late[LateState::HeldBack] + absent;
-        entries.push_back(describeRefusal(application, refusingHost, counts, heldBack, suspected));
-        entries.back().details[u"instances"] = counts.total() + absent;
+        const qint64 heldBack = late[LateState::HeldBack] + absent.held;
+        entries.push_back(describeRefusal(application, refusingHost, counts, heldBack, suspected, absent.refusing));
+        entries.back().details[u"instances"] = instances;
     }
     if (overdue == 0)
         return entries;
-    StatusEntry &outdated = entries.emplace_back(StatusEntry{
-        StatusType::VersionOutdated,
-        path.text(),
-        {{u"count"_s, overdue}, {u"instances"_s, counts.total()}, {u"host"_s, QString::fromLatin1(overdueHost)}},
-        overdueSince});
+    StatusEntry &outdated = entries.emplace_back(
+        StatusEntry{StatusType::VersionOutdated,
+                    path.text(),
+                    {{u"count"_s, overdue}, {u"instances"_s, instances}, {u"host"_s, QString::fromLatin1(overdueHost)}},
+                    overdueSince});
     const qint64 waiting = late[LateState::Waiting];
     if (waiting > 0)
         outdated.details[u"waiting"] = waiting;
@@ -431,9 +428,11 @@ std::optional<qint64> ResourceChecks::findOverdueStart(const Record &application
     return !isMoving && hasCome(since + start, path) ? std::optional(since) : std::nullopt;
 }
 
-/// host: empty if all that have refused it have left. heldBack, suspected: numbers of instances.
+/// host: empty if all that have refused it have left. heldBack, suspected: numbers of instances. absent: that of the
+/// instances that have refused it, and do not serve.
 StatusEntry ResourceChecks::describeRefusal(const Record &application, const QByteArray &host,
-                                            const InstanceCounts &counts, qint64 heldBack, qint64 suspected)
+                                            const InstanceCounts &counts, qint64 heldBack, qint64 suspected,
+                                            qint64 absent)
 {
     using enum StatusSituation;
     const RecordPointer record
@@ -447,7 +446,7 @@ StatusEntry ResourceChecks::describeRefusal(const Record &application, const QBy
     const QJsonObject failure = report ? detailsOfFailure(report->refusal) : QJsonObject();
     for (auto field = failure.begin(); field != failure.end(); ++field)
         entry.details[field.key()] = *field;
-    entry.details[u"count"] = isOfWrite ? counts.unwritable : counts.blaming();
+    entry.details[u"count"] = isOfWrite ? counts.unwritable : counts.blaming() + absent;
     if (heldBack > 0)
         entry.specify(isOfWrite ? HeldInSiteWriteFailing : HeldInSite, u"held_back", heldBack);
     if (counts.isHeld) {

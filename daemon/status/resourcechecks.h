@@ -53,7 +53,8 @@ private:
     [[nodiscard]] std::optional<qint64> findOverdueStart(const Record &application, const ReportedVersions &versions,
                                                          qint64 since);
     [[nodiscard]] StatusEntry describeRefusal(const Record &application, const QByteArray &host,
-                                              const InstanceCounts &counts, qint64 heldBack, qint64 suspected);
+                                              const InstanceCounts &counts, qint64 heldBack, qint64 suspected,
+                                              qint64 absent);
     [[nodiscard]] Entries checkBypasses(const Record &application, const RolloutFacts &rollout);
     [[nodiscard]] bool isAcknowledged(qint64 moment, const ResourcePath &application) const;
     [[nodiscard]] bool isNews(qint64 moment, const ResourcePath &application);

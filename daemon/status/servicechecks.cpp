@@ -25,6 +25,11 @@ namespace
 constexpr qint64 unhealthyAfterUs = 30'000'000; ///< The time that a program gets to start.
 constexpr qint64 sameOutageUs = 15'000'000; ///< As in Doubts, which tells these instances to keep their version.
 
+bool isOnItsWay(const Instance &instance)
+{
+    return instance.state == InstanceState::Starting || instance.state == InstanceState::Restarting;
+}
+
 /// Returns the time before which a failure belongs to an outage that an earlier version has not cured, or 0.
 qint64 endOfExcusedOutages(const std::vector<const TroubleIndex::Trouble *> &troubles)
 {
@@ -89,10 +94,13 @@ ServiceChecks::Entries ServiceChecks::check(const ResourcePath &service, qint64 
     m_now = now;
     const ServiceIndex::Counts counts = m_services.countsOf(service.name());
     const Troubles troubles = troublesOf(service);
-    Entries entries;
-    for (const Entries &some :
-         {checkHealth(service, counts, troubles), checkDeparture(service, counts), checkHosts(service, counts),
-          checkAbsences(service, counts, troubles), checkConditions(service, counts, troubles), checkReturn(service)})
+    Entries entries = checkHealth(service, counts, troubles);
+    Entries ofHosts = checkHosts(service, counts);
+    const bool isActionNamed = !entries.empty() && entries.front().details.contains(u"action");
+    if (!isActionNamed && !ofHosts.empty() && ofHosts.front().type == StatusType::ServiceDown)
+        describeAction(ofHosts.front(), troubles);
+    for (const Entries &some : {checkDeparture(service, counts), ofHosts, checkAbsences(service, counts, troubles),
+                                checkConditions(service, counts, troubles), checkReturn(service)})
         entries.insert(entries.end(), some.begin(), some.end());
     if (entries.empty() && counts.total() == 0)
         entries = checkStart(service, troubles);
@@ -218,9 +226,12 @@ ServiceChecks::Entries ServiceChecks::checkHealth(const ResourcePath &service, c
 {
     const bool isDown = counts.inService == 0;
     const QSet<QByteArray> replaced = m_troubles.of(service).findReplaced();
-    std::erase_if(troubles, [&](const auto *one) {
-        return !isFailing(*one, isDown, replaced.contains(one->instance.path.text()));
+    const auto harmless = std::ranges::stable_partition(troubles, [&](const auto *one) {
+        return isFailing(*one, isDown, replaced.contains(one->instance.path.text()));
     });
+    const qint64 starting = std::ranges::count_if(
+        harmless, [](const auto *one) { return !one->instance.host && isOnItsWay(one->instance); });
+    troubles.erase(harmless.begin(), harmless.end());
     UnhealthyInstances unhealthy;
     qint64 since = m_now;
     for (const TroubleIndex::Trouble *trouble : troubles) {
@@ -230,14 +241,15 @@ ServiceChecks::Entries ServiceChecks::checkHealth(const ResourcePath &service, c
         since = std::min(since, outage.since);
     }
     m_board.setUnhealthy(service.text(), unhealthy);
-    const bool mayBeStarting = !isDown && counts.expired == 0 && unhealthy.size() == std::ssize(troubles);
+    const bool mayBeStarting = !isDown && counts.expired == 0 && unhealthy.size() == std::ssize(troubles)
+        && std::ranges::none_of(troubles, [](const auto *one) { return one->outage->hasRetried; });
     if (troubles.empty() || (mayBeStarting && !m_hasCome(since + unhealthyAfterUs, service)))
         return {};
     StatusEntry entry{
         isDown ? StatusType::ServiceUnhealthy : StatusType::InstancesUnhealthy, service.text(), {}, since};
     describeFailures(entry, troubles, isDown);
     entry.details[u"healthy"] = counts.inService;
-    entry.details[u"instances"] = counts.inService + std::max<qint64>(std::ssize(troubles), counts.held);
+    entry.details[u"instances"] = counts.inService + starting + std::max<qint64>(std::ssize(troubles), counts.held);
     return {entry};
 }
 
@@ -252,7 +264,7 @@ ServiceChecks::Entries ServiceChecks::checkStart(const ResourcePath &service, co
         const Instance &instance = trouble->instance;
         if (const RecordPointer host = m_store.findIncludingTombstone(instance.path); host && mayBeCrash(*host))
             servedUntil = std::max(servedUntil, host->time.toMicroseconds());
-        if (instance.state == InstanceState::Starting || instance.state == InstanceState::Restarting)
+        if (isOnItsWay(instance))
             starting.push_back(trouble);
     }
     const auto follows = [&](const auto *one) { return one->instance.since < servedUntil + justServedUs; };
@@ -306,7 +318,8 @@ void ServiceChecks::describeFailures(StatusEntry &entry, const Troubles &trouble
         entry.situation = entry.details.isEmpty() ? StatusSituation::Crashed : StatusSituation::CrashedAfterChange;
     else if (!entry.details.isEmpty())
         entry.situation = StatusSituation::AfterChange;
-    entry.details[u"detail"] = example.outage->detail;
+    const QString &detail = example.outage->detail;
+    entry.details[u"detail"] = detail.endsWith(u'.') ? detail.chopped(1) : detail;
     entry.details[u"state"] = QString::fromLatin1(QByteArrayView(instanceStateNames.at(size_t(example.outage->state))));
     entry.details[u"instance"] = QString::fromLatin1(example.instance.path.text());
     if (example.wait && !change)

@@ -67,7 +67,8 @@ constexpr auto statusTable = [] {
     using enum StatusSituation;
     return std::to_array<StatusWording>({
         {ServiceUnhealthy, unhealthySummary, unhealthyAdvice},
-        {ServiceDown, "The service has no usable host: {expired} expired, {maintenance} out of service.",
+        {ServiceDown,
+         "The service has no usable host: {expired} expired, {maintenance} out of service.{action_sentence}",
          "See nesoi instances {path}. Check that the instances run and can reach the nodes."},
         {FloorHolding, "The service is below its floor, so clients also get expired hosts: {alive} alive, {held} held.",
          "See nesoi instances {path}. Repair the heartbeats, or start new instances. If the expired hosts are gone for "
@@ -196,9 +197,9 @@ constexpr auto statusTable = [] {
          "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
          "{working_name}{emergency}, and start the instances again."},
         {VersionWithheld, asUsual,
-         "See nesoi instances {path} --diff. If they need that change, give it to all of them with nesoi undo "
-         "{action_application} {stored_name} --emergency --reason TEXT. Otherwise read their logs, and check the "
-         "services that they depend on. Start those again that have crashed."},
+         "See nesoi instances {path} --diff. Check the services that they depend on, read their logs, and start those "
+         "again that have crashed. Nesoi tries that change by itself, and keeps it if it helps. Only if they need it "
+         "and do not get it, run nesoi undo {action_application} {stored_name} --emergency --reason TEXT."},
         {ApplicationMissing, asUsual,
          "Create the application with nesoi put {application}/config FILE{emergency}, or correct --app of these "
          "instances."},

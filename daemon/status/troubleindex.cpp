@@ -27,8 +27,6 @@ TroubleIndex::Outage outageOf(const Instance &instance, bool isStuck,
 {
     const bool hasFailed = instance.state == InstanceState::Unhealthy || instance.state == InstanceState::Crashed;
     TroubleIndex::Outage outage{instance.state, instance.reason(), instance.since, isStuck || hasFailed};
-    if (instance.state != InstanceState::Unhealthy && outage.detail.endsWith(u'.'))
-        outage.detail.chop(1);
     outage.isExcused = doubtOf(instance) == DoubtState::Excused;
     outage.beganInCrashLoop = instance.state == InstanceState::Crashed && instance.crashLoopEnd
         && (!earlier || !earlier->isFailure || earlier->beganInCrashLoop);
@@ -91,6 +89,8 @@ TroubleIndex::Trouble TroubleIndex::examine(const Instance &instance, const Repo
 
     trouble.action = mainActionOn(m_store, instance, reported);
     Outage &outage = trouble.outage.emplace(outageOf(instance, trouble.wait.has_value(), earlier));
+    outage.hasRetried
+        = (earlier && earlier->hasRetried) || (trouble.action && trouble.action->cause == InstanceAction::Retry);
     for (const auto &[application, versions] : reported) {
         if (!instance.mayRead(m_store, application))
             continue;

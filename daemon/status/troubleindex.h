@@ -23,11 +23,12 @@ public:
     /// Why an instance does not serve. A failure lasts until it does, however often it is started.
     struct Outage {
         InstanceState state;
-        QString detail; ///< Without a full stop.
+        QString detail;
         qint64 since = 0;
         bool isFailure = false; ///< Otherwise the instance may only need time.
         RecordPointer change{}; ///< The application that the instance got just before; may be null.
         bool isExcused = false; ///< The instance has tried the version before that change, and has failed with it, too.
+        bool hasRetried = false; ///< The instance has got a withheld version, because it had failed without it.
         bool beganInCrashLoop = false; ///< The instance has served since its last crash, and is likely to do so again.
     };
 

@@ -39,6 +39,19 @@ class Actions(InstanceTest):
         self.serve("mail/template", nesoi_hosts_turn="2026-01-01 12:00:00.000000")
         self.assertEqual(self.reason("template"), "A restart for new hosts in a template waits for its turn.")
 
+    def test_a_wait_names_an_instance_that_does_not_serve(self):
+        def reason(client="admin"):
+            return self.instances("/srv/mail", client)["instances"][0]["reason"]
+
+        sentence = "A change of /app/mail waits for its turn."
+        self.serve("mail/m1", **turn(self.change(1), self.change(2), "waiting"))
+        self.report("mail/m2", "stopped", duration_ms=600_000)
+        self.assertEqual(reason(), sentence)
+        self.report("mail/m3", "crashed")
+        self.assertEqual(reason(), f"{sentence} The turn may wait for /srv/mail/m3, which does not serve.")
+        self.add_token("one", {"/srv/mail/m1": "read", MAIL: "read"})
+        self.assertEqual(reason("one"), sentence)
+
     def test_an_outage_names_a_hold_and_blames_no_change(self):
         old, new = self.change(1), self.change(2)
         self.fail_check("m1", **turn(old, new, "held"))
@@ -48,7 +61,7 @@ class Actions(InstanceTest):
         self.assertEqual(outage["situation"], "version-withheld")
         self.assertEqual(outage["summary"],
                          "0 of 2 healthy: Timeout. Nesoi holds a change of /app/mail back from failing instances.")
-        self.assertIn("held back from 1 of 1", entries["version-refused"]["summary"])
+        self.assertIn("held back from 1 of 2", entries["version-refused"]["summary"])
         for entry in entries.values():
             self.assertIn(f"nesoi undo /app/mail {short_name(new)} --emergency", entry["next_step"])
             self.assertNotIn("--retry", entry["next_step"])
@@ -59,6 +72,54 @@ class Actions(InstanceTest):
         hidden = self.ask("hosts", 200, "GET", "/status").body.decode() + self.reason("m1", "hosts")
         self.assertIn("change of an application", hidden)
         self.assertNotRegex(hidden, f"/app/mail|{new}|undo")
+
+    def test_dependencies_are_checked_before_a_withheld_version_is_hurried(self):
+        old, new = self.change(1), self.change(2)
+        refusal = {"using": {MAIL: old}, "refused": {MAIL: {"version": new, "cause": "check"}}}
+        for attributes in turn(old, new, "held"), turn(old, new, "waiting"), refusal:
+            self.fail_check("m1", **attributes)
+            self.assertRegex(self.entries()["service-unhealthy"]["next_step"],
+                             "services that they depend on.* Nesoi tries that change by itself.* Only if .*--emergency")
+
+    def test_a_restart_of_the_last_host_in_service_is_named_at_once(self):
+        using = {MAIL: self.change(1)}
+        self.serve("mail/m1", using=using)
+        self.assertEqual(self.call(self.node, "disable", "/srv/mail/m1", "--reason", "repair",
+                                   environment={"NESOI_TOKEN": self.secrets["admin"]}).returncode, 0)
+        self.change(2)
+        action = {"cause": "change", "application": MAIL, "restart": True}
+        self.report("mail/m2", "restarting", using=using, nesoi_action=action)
+        self.assertRegex(self.run_status(1).stdout, r"(?s)service-down .* restarted .* of /app/mail\..*nesoi enable")
+        self.fail_check("m2", using=using, nesoi_action=action)
+        self.assertEqual(self.run_status(1).stdout.count("Nesoi has restarted"), 1)
+
+    def test_a_retry_gets_no_time_to_start_before_it_is_listed(self):
+        old, new = self.change(1), self.change(2)
+        self.serve("mail/m1", using={MAIL: old})
+        self.fail_check("m2", using={MAIL: old})
+        self.assertNotIn("instances-unhealthy", self.entries())
+        for cause, version, words in ("retry", new, "tries a change"), ("fallback", old, "fall back"):
+            self.fail_check("m2", using={MAIL: version}, nesoi_action={"cause": cause, "application": MAIL})
+            self.assertIn(words, self.entries()["instances-unhealthy"]["summary"])
+
+    def test_counts_include_instances_that_restart_or_retry(self):
+        old, new = self.change(1), self.change(2)
+        refusal = {"using": {MAIL: old}, "refused": {MAIL: {"version": new, "cause": "check"}}}
+        self.report("mail/replaced", "crashed", using={MAIL: old})
+        self.serve("mail/m1", **refusal)
+        self.report("mail/m2", "restarting", **refusal)
+        self.report("mail/m3", "starting", **turn(new, new, "held"))
+        self.report("mail/m4", "crashed", using={MAIL: new})
+        self.assertIn("refused by 2 of 4", self.entries()["version-refused"]["summary"])
+        self.ask("admin", 204, "DELETE", "/srv/mail/replaced/health")
+        self.assertIn("1 of 4 healthy", self.entries()["instances-unhealthy"]["summary"])
+        self.fail_check("m4", **turn(old, new, "held"))
+        self.assertIn("held back from 1 of 4", self.entries()["version-refused"]["summary"])
+
+    def test_a_detail_gets_no_second_full_stop(self):
+        self.fail_check("m1", detail="Timeout. The program is still stopping.")
+        self.assertEqual(self.entries()["service-unhealthy"]["summary"],
+                         "0 of 1 healthy: Timeout. The program is still stopping.")
 
     def test_nobody_is_told_to_hurry_a_version_while_the_old_one_serves(self):
         held = turn(self.change(1), self.change(2), "held")
