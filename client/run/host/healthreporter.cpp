@@ -28,12 +28,6 @@ std::string trialsIn(const JsonMembers &report)
     return printCompact(jsonObject(trials));
 }
 
-std::string versionsIn(const JsonMembers &report)
-{
-    const auto found = report.find(host_attribute::used);
-    return found == report.end() ? std::string() : printCompact(found->second);
-}
-
 std::string withRemark(const std::string &reason, const std::string &remark)
 {
     constexpr std::size_t maxSize = 300; // Nodes refuse a longer reason.
@@ -96,8 +90,7 @@ void HealthReporter::update(JsonMembers attributes)
 
 bool HealthReporter::isUrgent(InstanceState state) const
 {
-    return state != m_sentState || trialsIn(m_report) != m_sentTrials
-        || (!m_rule.hasEnded() && versionsIn(m_report) != m_sentVersions);
+    return state != m_sentState || trialsIn(m_report) != m_sentTrials;
 }
 
 bool HealthReporter::setRemark(std::string remark)
@@ -158,7 +151,6 @@ void HealthReporter::send(Message message)
         // The first error is often only that of a start. But each error may differ, so the pauses grow.
         m_failurePause = std::min<Clock::duration>(isUrgent(report->state) ? 1s : 2 * m_failurePause, 3 * m_interval);
         m_sentState = report->state;
-        m_sentVersions = versionsIn(m_report);
         m_sentTrials = trialsIn(m_report);
     } else if (!m_etag.empty()) {
         request.fields.push_back("If-Match: " + m_etag);

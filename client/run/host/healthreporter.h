@@ -60,7 +60,6 @@ private:
     std::string m_etag; ///< Of a SharedName, whose deletion must not hit a report of the other instance
     std::optional<InstanceState> m_sentState;
     std::string m_sentTrials;
-    std::string m_sentVersions;
     Clock::duration m_failurePause{}; ///< Between two reports that differ only in their words
     Clock::time_point m_startedAt = Clock::now();
     Clock::time_point m_sentAt;

@@ -192,13 +192,9 @@ void SystemHost::sendHealth(RegistryNode &node, const client::ReportRule::Report
     const Health health{report.state, m_rule.isInterrupted(), m_action, m_notes};
     const bool isFailure = report.state == InstanceState::Unhealthy;
     const auto isSameTrial = [](const Notes::Application &a, const Notes::Application &b) {
-        return a.late == b.late && a.refusal == b.refusal;
+        return a.used == b.used && a.late == b.late && a.refusal == b.refusal;
     };
-    const bool hasOtherVersions = m_sent && !m_rule.hasEnded()
-        && !std::ranges::equal(m_sent->notes.applications, m_notes.applications, {}, &Notes::Application::used,
-                               &Notes::Application::used);
-    const bool isUrgent = !m_sent || hasOtherVersions || m_sent->state != report.state
-        || m_sent->notes.doubt != m_notes.doubt
+    const bool isUrgent = !m_sent || m_sent->state != report.state || m_sent->notes.doubt != m_notes.doubt
         || !std::ranges::equal(m_sent->notes.applications, m_notes.applications, isSameTrial);
     const VirtualTime pause = health == m_sent ? 100 * second : isFailure ? m_failurePause : 2 * second;
     if (m_world.steadyNow() < report.dueAt || (!isUrgent && m_world.now() < m_sentAt + pause))
