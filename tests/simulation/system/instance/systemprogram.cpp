@@ -20,6 +20,7 @@ void SystemProgram::start(const Machine::Configs &configs)
 {
     m_machine.configs = configs;
     m_machine.code = m_machine.installedCode;
+    m_machine.keepsConnection = false;
     m_machine.readyAt = m_world.now() + drawStartTime();
     m_finishesAt = endOfWork();
     for (const VirtualTime time : {m_world.now(), *m_machine.readyAt, m_finishesAt})

@@ -204,6 +204,8 @@ void Operator::disturbInstance(const Script::Event &event, size_t slot)
         m_platform.retire(m_platform.replace(slot, event.length));
     } else if (event.action == Stop) {
         m_platform.stop(slot, event.length);
+    } else if (event.action == CloseAddress) {
+        machine.keepsConnection = true;
     } else if (event.action == FillDisk) {
         extend(machine.diskFullUntil, event.length);
     } else {

@@ -87,7 +87,7 @@ bool SystemWorld::fits(size_t config, size_t release) const
 
 bool SystemWorld::hasDatabase(const Machine &machine) const
 {
-    return isDatabaseUp(machine) && fits(machine.configs[Script::Shop], machine.code);
+    return isDatabaseUp(machine) && (machine.keepsConnection || fits(machine.configs[Script::Shop], machine.code));
 }
 
 bool SystemWorld::wouldWork(const Machine &machine, const Machine::Configs &configs) const

@@ -32,6 +32,7 @@ struct Machine {
     size_t installedCode = 0;
     std::optional<VirtualTime> runsSince{}; ///< The start of `nesoi run`; nothing if it does not run
     std::optional<VirtualTime> readyAt{}; ///< The end of the program's start; nothing if it does not run
+    bool keepsConnection = false; ///< The running program still reaches the database at a closed address.
     bool isTerminating = false; ///< `nesoi run` has got SIGTERM, and no program has been started since.
     bool isStopping = false; ///< The program has got SIGTERM, and serves no more requests.
     VirtualTime succeededAt = longAgo; ///< The last time that the program has finished its work, and exited with 0

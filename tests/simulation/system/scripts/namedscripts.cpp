@@ -42,6 +42,17 @@ Script asEpisode(Script script, const char *kind)
     return script;
 }
 
+Script repairByRollout()
+{
+    Script script = service(4, 3 * second);
+    script.load = 0.7;
+    script.events.push_back({eventTime, OpenAddress});
+    script.events.push_back({eventTime, CloseAddress, {3}});
+    store(script, eventTime + 12 * second, {.address = 1});
+    script.events.back().action = RollOut;
+    return asEpisode(script, "database moves");
+}
+
 Script slowStart()
 {
     Script script = service(1, 80 * second);
@@ -163,7 +174,8 @@ Script lastInService()
     return asEpisode(script, "flawed write");
 }
 
-constexpr std::array<NamedScript, 14> scripts{{
+constexpr std::array<NamedScript, 15> scripts{{
+    {"repair-by-rollout", Setup::Budget, Check::Cost, repairByRollout},
     {"slow-start", Setup::Fallback, Check::Cost, slowStart},
     {"grown-start", Setup::Fallback, Check::Cost, grownStart},
     {"slow-rollout", Setup::Fallback, Check::Arrival, slowRollout},

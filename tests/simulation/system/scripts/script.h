@@ -65,7 +65,7 @@ struct Script {
         ChangeHosts, ///< Those that a template lists
         Grow, ///< From now on, the length of the event is the start time.
         OpenAddress, ///< The next address of the database begins to work.
-        CloseAddress, ///< The oldest one stops working.
+        CloseAddress, ///< The oldest one stops working. Targets keep their connection until they restart.
     };
     struct Event {
         VirtualTime time = 0;
