@@ -118,8 +118,20 @@ void RolloutFollower::receiveTurns(const HttpResponse &response)
         m_progress.clear();
         log(line);
     }
-    if (isOfStep)
-        notify(report.substituteLine(turns.count));
+    if (!isOfStep)
+        return;
+    notify(report.substituteLine(turns.count));
+    std::vector<std::string> repairs;
+    std::ranges::copy_if(turns.repairs, std::back_inserter(repairs),
+                         [this](const std::string &host) { return m_named.insert(host + " repair").second; });
+    if (!repairs.empty()) {
+        m_progress.clear();
+        log(report.repairLine(repairs));
+    }
+    if (!turns.awaitedService.empty())
+        notify("The next batch waits for the restart budget of " + turns.awaitedService
+               + ", because other instances are down or have just returned. See nesoi instances "
+               + turns.awaitedService);
 }
 
 void RolloutFollower::receiveReadings(const HttpResponse &response)
@@ -162,6 +174,8 @@ int RolloutFollower::show(RolloutRecord state)
 {
     m_state = state;
     printPassedSteps();
+    if (!m_state.hasEnded() && !m_state.restartBudgets.empty())
+        readTurns(); // They may say why it waits.
     Recovery recovery; // The present health of the hosts says nothing about an old rollout.
     if (m_state.phase == RolloutState::TakenBack) {
         recovery.refusal = inspectHosts().refusal;
@@ -399,6 +413,8 @@ std::string RolloutFollower::describeWaiting() const
     const std::string step = "step " + RolloutReport(m_state).stepName(m_state.step, hasTurns ? m_turns.count : 0);
     if (hasTurns && !m_turns.lost.empty())
         return step + ": " + (m_turns.lost.size() == 1 ? "a site is" : "sites are") + " out of reach";
+    if (hasTurns && !m_turns.awaitedService.empty())
+        return step + ": other instances use the restart budget";
     if (m_turns.phase == RolloutTurns::Phase::Returning && m_turns.version < m_state.version)
         return step + " begins after the previous rollback";
     const std::size_t begin = m_state.hostsInSteps(m_state.step - 1);

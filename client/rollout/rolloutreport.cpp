@@ -121,6 +121,11 @@ std::string RolloutReport::substituteAt(std::size_t turns) const
     return {};
 }
 
+std::string RolloutReport::repairLine(const std::vector<std::string> &hosts) const
+{
+    return "Failing instances try the change without a turn: " + namesOf(hosts) + '.';
+}
+
 std::string RolloutReport::substituteLine(std::size_t turns) const
 {
     const std::string host = substituteAt(turns);

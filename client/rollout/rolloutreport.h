@@ -38,6 +38,8 @@ public:
     [[nodiscard]] std::vector<std::string> toleratedLines(const std::vector<RolloutHost> &hosts) const;
     /// Returns which host stands in for a step whose hosts are gone, or an empty text. turns: RolloutTurns::count.
     [[nodiscard]] std::string substituteLine(std::size_t turns) const;
+    /// Returns that these hosts get the candidate without a turn.
+    [[nodiscard]] std::string repairLine(const std::vector<std::string> &hosts) const;
     /// Returns a text such as "4 of 9", or "4 of 9 in us" with waves. turns: as above.
     [[nodiscard]] std::string stepName(std::size_t step, std::size_t turns = 0) const;
     /// Returns which sites are lost and what follows from that, or an empty text.

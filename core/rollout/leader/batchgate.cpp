@@ -72,12 +72,16 @@ bool BatchGate::admit(const ResourcePath &application, const Hosts &batch, Direc
     bool isNext = true;
     size_t queued = 0;
     qint64 patience = 0;
+    ticket.awaitedService.reset();
     for (const ResourcePath &service : services) {
         if (!askFor(service, application, direction, ticket))
             isNext = false;
         const ServiceTurns::Activity activity = m_queues.activityOf(service, m_clusterNow);
         queued += activity.trying + (direction == Direction::Forward ? activity.waiting : 0);
-        queued += activity.absent >= activity.limit ? activity.absent : 0;
+        if (activity.absent >= activity.limit) {
+            queued += activity.absent;
+            ticket.awaitedService = service;
+        }
         patience = std::max(patience, maxInterruptionOf(activity.startTimeout));
     }
     if (queued != ticket.queueLength && ++ticket.queueLengths[queued] <= maxQueueRounds)
@@ -85,6 +89,7 @@ bool BatchGate::admit(const ResourcePath &application, const Hosts &batch, Direc
     ticket.queueLength = queued;
     if (!isNext || (queued > 0 && m_now < ticket.progressAt + patience))
         return false;
+    ticket.awaitedService.reset();
     for (const ResourcePath &host : batch)
         noteChanging(application, host);
     return true;

@@ -30,6 +30,8 @@ public:
         std::optional<size_t> queueLength{};
         std::map<size_t, int> queueLengths{}; ///< How often the queue has reached each length.
         qint64 progressAt = 0;
+        /// Set if admit() has refused because instances of this service are down.
+        std::optional<ResourcePath> awaitedService{};
     };
 
     BatchGate(const Store &store, const IsHostAlive &isAlive);

@@ -30,6 +30,22 @@ ReturnWatch::ReturnWatch(const Rollout &rollout, qint64 now, BatchGate &gate)
         const bool wasReached = !host.isSkipped && reach.includes(m_hosts.size(), size_t(host.step), host.takesTurns);
         m_hosts.push_back({std::move(host), wasReached});
     }
+    m_stepHosts = m_hosts.size();
+}
+
+/// The hosts get the same indexes as in RolloutSeats.
+void ReturnWatch::addRepairs(const std::vector<std::string> &repairs)
+{
+    m_repairs = repairs;
+    m_hosts.erase(m_hosts.begin() + qsizetype(m_stepHosts), m_hosts.end());
+    std::set<ResourcePath> seated;
+    for (const Host &host : m_hosts)
+        seated.insert(host.path);
+    for (const std::string &repair : repairs) {
+        if (const auto path = ResourcePath::parse(toByteArray(repair)); path && !seated.contains(*path))
+            m_hosts.push_back(
+                {{.path = *path, .service = path->collection().name().toByteArray(), .takesTurns = true}});
+    }
 }
 
 bool ReturnWatch::isOver(const RolloutTurns &turns, const RecordPointer &application) const
@@ -44,6 +60,9 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
     RolloutTurns next{.version = m_version.toStdString(), .phase = RolloutTurns::Phase::Returning};
     if (turns.isReturning(next.version))
         next = turns;
+    if (turns.version == next.version && turns.repairs != m_repairs)
+        addRepairs(turns.repairs);
+    next.repairs = m_repairs;
     if (std::exchange(m_count, next.count) != next.count)
         m_quietUntil = now + TurnBudget::settleTime;
 

@@ -38,6 +38,7 @@ private:
         qint64 settlesAt = 0;
     };
 
+    void addRepairs(const std::vector<std::string> &repairs);
     [[nodiscard]] std::vector<std::string> withLostSites(const std::vector<std::string> &known) const;
     void examine(Host &host, bool hasTurn, qint64 now) const;
     [[nodiscard]] bool isDown(const Host &host, qint64 now) const;
@@ -52,6 +53,8 @@ private:
     qint64 m_quietUntil; ///< A host may have got its turn just before the rollback, or return before it is read.
     size_t m_count = 0;
     std::vector<Host> m_hosts;
+    size_t m_stepHosts = 0; ///< How many of them are in the steps. The others are repairs.
+    std::vector<std::string> m_repairs;
     size_t m_readHosts = 0; ///< How many of them an update reads.
 };
 

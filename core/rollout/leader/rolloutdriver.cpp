@@ -42,6 +42,12 @@ bool isNewRefusal(const Change &change)
     return change.after->pathKind() == ResourceKind::Host && !isRefresh(change) && mayHaveRefusals(*change.after);
 }
 
+/// Returns whether the turns have changed only to say why a batch waits. It then keeps its place at the gate.
+bool isSameWait(const RolloutTurns &before, const RolloutTurns &after)
+{
+    return !after.awaitedService.empty() || (!before.awaitedService.empty() && before.progress() == after.progress());
+}
+
 } // namespace
 
 std::vector<ResourcePath> pathsToNotice(const Commit &commit)
@@ -221,8 +227,9 @@ bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situati
         return false;
     const RecordPointer turns = m_store.findIncludingTombstone(path.part(ResourceKind::Turns));
     if (!haveSameVersion(std::exchange(watch.turnsRecord, turns), turns)) {
-        watch.turns = turnsIn(turns);
-        watch.ticket = {.issuedAt = now};
+        const RolloutTurns before = std::exchange(watch.turns, turnsIn(turns));
+        if (!isSameWait(before, watch.turns))
+            watch.ticket = {.issuedAt = now};
         watch.finding = Finding::None;
         watch.nextMoveAt = 0;
     }
@@ -259,6 +266,7 @@ void RolloutDriver::read(Watch &watch, const RecordPointer &record, const Record
             watch.rollback.emplace(*before, now, m_gate);
         watch.step.reset();
         watch.metrics.reset();
+        watch.repairs.reset();
         watch.finding = Finding::None;
         watch.nextMoveAt = 0;
     }
@@ -269,6 +277,7 @@ void RolloutDriver::read(Watch &watch, const RecordPointer &record, const Record
     if (!watch.step && watch.rollout && watch.rollout->state == RolloutState::Running) {
         watch.step.emplace(*watch.rollout, watch.since, m_gate);
         watch.metrics.emplace(*watch.rollout, watch.rollout->step, m_askMetric);
+        watch.repairs.emplace(*watch.rollout);
     }
 }
 
@@ -300,18 +309,45 @@ RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer 
         watch.verdict.turns = watch.rollback->update(m_store, m_isAlive, watch.turns, now);
     if (watch.verdict.failure)
         return Finding::Failed;
-    if (watch.verdict.turns)
-        return admitBatch(watch) ? Finding::NextTurns : Finding::None;
-    return watch.verdict.hasSucceeded ? Finding::Succeeded : Finding::None;
+    if (watch.verdict.hasSucceeded && !watch.verdict.turns)
+        return Finding::Succeeded;
+    watch.verdict.turns = admitTurns(watch, situation.clusterNow);
+    return watch.verdict.turns ? Finding::NextTurns : Finding::None;
 }
 
-bool RolloutDriver::admitBatch(Watch &watch)
+/// Returns the next record of the turns, if one is due: with new repairs, with the batch of the verdict, or with the
+/// reason why that waits.
+std::optional<RolloutTurns> RolloutDriver::admitTurns(Watch &watch, qint64 clusterNow)
 {
+    using enum BatchGate::Direction;
     const ResourcePath &application = watch.rollout->candidate.path;
-    const RolloutTurns &next = *watch.verdict.turns;
+    const std::optional<RolloutTurns> &next = watch.verdict.turns;
     if (watch.rollback)
-        return m_gate.admit(application, watch.rollback->batchOf(next), BatchGate::Direction::Back, watch.ticket);
-    return m_gate.admit(application, watch.step->batchOf(next), BatchGate::Direction::Forward, watch.ticket);
+        return next && m_gate.admit(application, watch.rollback->batchOf(*next), Back, watch.ticket) ? next
+                                                                                                     : std::nullopt;
+    if (!watch.step)
+        return std::nullopt;
+
+    const RolloutTurns &given = watch.step->turns();
+    if (const auto hosts = watch.repairs->update(m_store, m_isAlive, given, clusterNow); !hosts.empty()) {
+        RolloutTurns turns = given;
+        turns.repairs.insert(turns.repairs.end(), hosts.begin(), hosts.end());
+        return turns;
+    }
+    std::optional<ResourcePath> awaited;
+    if (next) {
+        const BatchGate::Hosts batch = watch.step->batchOf(*next);
+        awaited = watch.repairs->serviceToSpare(batch);
+        if (!awaited && m_gate.admit(application, batch, Forward, watch.ticket))
+            return next;
+        awaited = awaited ? awaited : watch.ticket.awaitedService;
+    }
+    const std::string service = awaited ? awaited->text().toStdString() : std::string();
+    if (service == (watch.turns.isTrying(given.version, given.step) ? watch.turns.awaitedService : std::string()))
+        return std::nullopt;
+    RolloutTurns turns = given;
+    turns.awaitedService = service;
+    return turns;
 }
 
 RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const

@@ -6,6 +6,7 @@
 #include "gossip/expiryhorizon.h"
 #include "rollout/leader/leaderwrites.h"
 #include "rollout/leader/proposalwatch.h"
+#include "rollout/leader/repairwatch.h"
 #include "rollout/leader/reportcleaner.h"
 #include "rollout/leader/returnwatch.h"
 #include "rollout/leader/revertwatch.h"
@@ -87,6 +88,7 @@ private:
         BatchGate::Ticket ticket{.issuedAt = since};
         std::optional<StepWatch> step{};
         std::optional<MetricWatch> metrics{}; ///< Of the step.
+        std::optional<RepairWatch> repairs{}; ///< Of the step.
         StepWatch::Verdict verdict{};
         Finding finding = Finding::None;
         qint64 foundAt = 0;
@@ -103,7 +105,7 @@ private:
     [[nodiscard]] bool follow(const ResourcePath &path, Watch &watch, const Situation &situation, Progress &progress);
     void read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now);
     [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, const Situation &situation);
-    [[nodiscard]] bool admitBatch(Watch &watch);
+    [[nodiscard]] std::optional<RolloutTurns> admitTurns(Watch &watch, qint64 clusterNow);
     [[nodiscard]] RolloutMove decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const;
     void promote(RolloutMove &move, const RolloutTurns &turns) const;
     void beginNextStep(Rollout &rollout) const;

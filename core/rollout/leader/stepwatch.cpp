@@ -82,6 +82,7 @@ StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince, BatchGate &gat
 StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAlive, const RolloutTurns &turns,
                                      qint64 now)
 {
+    followRepairs(turns);
     follow(turns);
     SiteWatch::Verdict sites = readHosts(store, isAlive, now);
     m_wave = currentWave(now);
@@ -129,6 +130,7 @@ void StepWatch::follow(const RolloutTurns &turns)
         m_turns.lost.clear();
     } else if (turns.count != m_turns.count || turns.absent != m_turns.absent || turns.lost != m_turns.lost) {
         m_turns = turns;
+        m_turns.awaitedService.clear();
         m_healthySince.reset();
     } else {
         return;
@@ -146,6 +148,17 @@ void StepWatch::follow(const RolloutTurns &turns)
             host.revokeTurn();
         host.isSkipped = absent.contains(asStd(host.path.text()));
     }
+}
+
+/// They outlast the step in which they were added.
+void StepWatch::followRepairs(const RolloutTurns &turns)
+{
+    if (turns.version != m_turns.version || turns.repairs == m_turns.repairs)
+        return;
+    m_turns.repairs = turns.repairs;
+    const std::set<std::string_view> repairs(turns.repairs.begin(), turns.repairs.end());
+    for (Host &host : m_hosts)
+        host.isRepair = repairs.contains(asStd(host.path.text()));
 }
 
 SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &isAlive, qint64 now)
@@ -231,6 +244,8 @@ void StepWatch::examine(Host &host, qint64 now)
 {
     const bool usesCandidate = host.usedVersion() == m_version;
     host.hasReported = host.hasReported || usesCandidate;
+    if (host.isUnrepaired())
+        return host.hasTurn() ? host.leave() : void();
     if (std::optional<RolloutHost> refusal = host.refusalOf(m_version)) // It says more than any other failure.
         return host.fail(Phase::Refused, *std::move(refusal), now);
     if (usesCandidate)
@@ -353,7 +368,7 @@ bool StepWatch::isAwaited(const Host &host, qint64 now) const
 /// Returns whether a host that has not had its turn can be expected to take it.
 bool StepWatch::isAvailable(const Host &host, qint64 now) const
 {
-    return host.record && !hasExpired(host, now) && !host.hasStopped(m_version)
+    return host.record && !host.isUnrepaired() && !hasExpired(host, now) && !host.hasStopped(m_version)
         && !host.isIn(SiteWatch::State::LeftOut);
 }
 

@@ -45,6 +45,8 @@ public:
     /// hosts that have passed it. verdict: the last one.
     void conclude(Rollout &rollout, const Verdict &verdict) const;
     [[nodiscard]] MetricHosts metricHosts() const;
+    /// Returns the turns that have been given in this step, even if the stored record is of an earlier one.
+    [[nodiscard]] const RolloutTurns &turns() const { return m_turns; }
     /// Returns the hosts that the turns of the last verdict add, including the absent ones.
     [[nodiscard]] BatchGate::Hosts batchOf(const RolloutTurns &next) const;
 
@@ -84,12 +86,15 @@ private:
         qint64 heardAt = 0; ///< When its record has arrived.
         SiteWatch::Site *ownSite = nullptr; ///< Null if it has none.
         bool hasReported = false; ///< It has been seen with the candidate.
+        bool isRepair = false; ///< It was failing before it got the candidate.
         qint64 aliveAt = SiteWatch::never;
         qint64 excusedUntil = SiteWatch::never; ///< Until then, the link or another application may explain an expiry.
 
         [[nodiscard]] bool isIn(SiteWatch::State state) const { return ownSite && ownSite->state == state; }
         [[nodiscard]] bool hasTurn() const { return phase != Phase::Waiting; }
         [[nodiscard]] bool isOutOfReach() const { return link == Link::Quiet || link == Link::Lost; }
+        /// Returns whether its failure says nothing about the candidate.
+        [[nodiscard]] bool isUnrepaired() const { return isRepair && !hasReported; }
         /// Returns whether the step waits for it.
         [[nodiscard]] bool isOnTrial() const
         {
@@ -107,6 +112,7 @@ private:
     };
 
     void follow(const RolloutTurns &turns);
+    void followRepairs(const RolloutTurns &turns);
     [[nodiscard]] SiteWatch::Verdict readHosts(const Store &store, const IsHostAlive &isAlive, qint64 now);
     [[nodiscard]] size_t currentWave(qint64 now) const;
     void countInSite(const Host &host, qint64 now) const;

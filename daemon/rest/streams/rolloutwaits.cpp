@@ -19,6 +19,7 @@ bool isNextBatch(const RolloutTurns &before, const RolloutTurns &after)
 {
     return std::tie(before.version, before.phase, before.step) == std::tie(after.version, after.phase, after.step)
         && (after.phase == RolloutTurns::Phase::Trying || before.lost == after.lost) && before.count <= after.count
+        && before.repairs == after.repairs
         && std::ranges::mismatch(before.absent, after.absent).in1 == before.absent.end();
 }
 

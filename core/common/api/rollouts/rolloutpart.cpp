@@ -172,14 +172,43 @@ void RolloutSeats::setTurns(RolloutTurns turns)
 {
     m_turns = std::move(turns);
     std::ranges::sort(m_turns.absent);
+    m_extraHosts.clear();
+    m_indexOfRepair.clear();
+    if (m_turns.version != m_common.version || m_places.empty())
+        return;
+    for (const std::string &host : m_turns.repairs) {
+        const auto seat = m_indexOfHost.find(host);
+        m_indexOfRepair.emplace(host, seat == m_indexOfHost.end() ? size() : seat->second);
+        if (seat == m_indexOfHost.end())
+            m_extraHosts.push_back(host);
+    }
+}
+
+const std::string &RolloutSeats::hostAt(std::size_t index) const
+{
+    return index < m_places.size() ? m_places[index].host : m_extraHosts[index - m_places.size()];
+}
+
+/// Without a leader, these hosts return one at a time after the others.
+RolloutPart RolloutSeats::partOfExtraHost(std::size_t index) const
+{
+    RolloutPart part = m_common;
+    part.released = m_turns.isReturning(part.version) ? m_turns.count : 0;
+    const std::size_t last = m_places.size() - 1;
+    part.seat = {index, true, batchesAheadOf(last, part.released) + index - std::clamp(part.released, last, index)};
+    part.mayTry = !part.hasFailed();
+    part.mayReturn = index < part.released;
+    return part;
 }
 
 RolloutPart RolloutSeats::partOf(std::string_view host) const
 {
     RolloutPart part = m_common;
     const auto found = m_indexOfHost.find(host);
+    const auto repair = m_indexOfRepair.find(host);
+    const bool isRepair = repair != m_indexOfRepair.end();
     if (found == m_indexOfHost.end())
-        return part;
+        return isRepair ? partOfExtraHost(repair->second) : part;
     const std::size_t index = found->second;
     const Place &place = m_places[index];
     const bool isLost = m_turns.isLost(place.site);
@@ -188,7 +217,7 @@ RolloutPart RolloutSeats::partOf(std::string_view host) const
     const RolloutPart::Seat seat{index, m_limit && !place.isOldClient, batchesAheadOf(index, part.released),
                                  place.site};
     part.seat = seat;
-    part.mayTry = !part.hasFailed() && !place.isSkipped && hasTurn(place, seat);
+    part.mayTry = !part.hasFailed() && (isRepair || (!place.isSkipped && hasTurn(place, seat)));
     part.mayReturn = index < part.released || (m_turns.hasReturned(part.version) && !isLost);
     return part;
 }

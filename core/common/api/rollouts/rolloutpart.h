@@ -66,8 +66,8 @@ public:
 
     /// host: "/srv/SERVICE/HOST"
     [[nodiscard]] RolloutPart partOf(std::string_view host) const;
-    [[nodiscard]] std::size_t size() const { return m_places.size(); }
-    [[nodiscard]] const std::string &hostAt(std::size_t index) const { return m_places[index].host; }
+    [[nodiscard]] std::size_t size() const { return m_places.size() + m_extraHosts.size(); }
+    [[nodiscard]] const std::string &hostAt(std::size_t index) const;
 
 private:
     struct Place {
@@ -80,6 +80,7 @@ private:
     /// The batches in which a service with a restart budget returns.
     using Batches = std::map<std::size_t, std::size_t>; ///< From the index of a host to the number of its batch
 
+    [[nodiscard]] RolloutPart partOfExtraHost(std::size_t index) const;
     void planBatches(const RolloutRecord &rollout);
     [[nodiscard]] std::size_t batchesAheadOf(std::size_t index, std::size_t released) const;
     [[nodiscard]] bool hasTurn(const Place &place, const RolloutPart::Seat &seat) const;
@@ -87,6 +88,8 @@ private:
     RolloutPart m_common; ///< The part of a host that is in no step
     std::optional<InstanceShare> m_limit;
     RolloutTurns m_turns; ///< Its absent hosts are sorted.
+    std::vector<std::string> m_extraHosts; ///< The repairs that are in no step. Their seats follow all others.
+    std::map<std::string, std::size_t, std::less<>> m_indexOfRepair;
     std::deque<Place> m_places; ///< In the order of the steps. The keys of both maps point into them.
     std::unordered_map<std::string_view, std::size_t> m_indexOfHost;
     std::map<std::pair<std::string_view, std::string_view>, std::vector<std::size_t>> m_indexesOfServiceAndSite;

@@ -63,7 +63,9 @@ RolloutTurns RolloutTurns::parse(const ConfigValue &record)
             .step = countMember(record, "step"),
             .count = countMember(record, "count"),
             .absent = elementTexts(record.at("absent")),
-            .lost = elementTexts(record.at("lost"))};
+            .lost = elementTexts(record.at("lost")),
+            .repairs = elementTexts(record.at("repairs")),
+            .awaitedService = stringMember(record, "awaited_service")};
 }
 
 std::string RolloutTurns::print() const
@@ -79,6 +81,10 @@ std::string RolloutTurns::print() const
     }
     if (!lost.empty())
         record.set("lost", arrayOfTexts(lost));
+    if (!repairs.empty())
+        record.set("repairs", arrayOfTexts(repairs));
+    if (!awaitedService.empty())
+        record.set("awaited_service", ConfigValue::string(awaitedService));
     return printCompact(record);
 }
 

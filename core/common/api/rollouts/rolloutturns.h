@@ -65,6 +65,10 @@ struct RolloutTurns {
     /// The sorted labels of the lost sites. A step waits for them. In a rollback, their hosts return by their own
     /// timers.
     std::vector<std::string> lost{};
+    /// The hosts that may take the candidate without a turn, because they were failing. In a rollback, those that are
+    /// in no step count after all others, in this order.
+    std::vector<std::string> repairs{};
+    std::string awaitedService{}; ///< The next batch waits because instances of this service are down.
 
     /// Returns an empty version if the record is invalid.
     [[nodiscard]] static RolloutTurns parse(const ConfigValue &record);
