@@ -23,7 +23,7 @@ class Repairs(StartTest):
         for host in hosts:
             (self.folder_of(host) / f"broken-{config}").touch()
 
-    def test_failing_instances_get_the_candidate_first_and_return_after_an_abort(self):
+    def test_failing_instances_get_the_candidate_first_and_return_in_batches(self):
         self.fail_with(1, *FAILING)
         for host in FAILING:
             self.await_state("unhealthy", host)
@@ -37,8 +37,10 @@ class Repairs(StartTest):
         for host in FAILING:
             (self.folder_of(host) / "broken-1").unlink()
         self.node.request("POST", SHOP + "/rollout/abort")
-        for host in *FAILING, "web4":
+        order = "web4", *FAILING
+        for returned, host in enumerate(order, 1):
             self.await_starts(1, 2, 1, host=host)
+            self.assertEqual([len(self.starts(one)) for one in order].count(3), returned)
 
     def test_a_broken_machine_fails_no_rollout(self):
         self.fail_with(1, "web1")
