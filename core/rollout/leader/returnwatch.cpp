@@ -28,23 +28,22 @@ ReturnWatch::ReturnWatch(const Rollout &rollout, qint64 now, BatchGate &gate)
     const RolloutReach reach{size_t(rollout.step), rollout.reached};
     for (WatchedHost &host : WatchedHost::allOf(rollout)) {
         const bool wasReached = !host.isSkipped && reach.includes(m_hosts.size(), size_t(host.step), host.takesTurns);
-        m_hosts.push_back({std::move(host), wasReached});
+        m_hosts.push_back({std::move(host), true, wasReached});
     }
-    m_stepHosts = m_hosts.size();
 }
 
 /// The hosts get the same indexes as in RolloutSeats.
 void ReturnWatch::addRepairs(const std::vector<std::string> &repairs)
 {
     m_repairs = repairs;
-    m_hosts.erase(m_hosts.begin() + qsizetype(m_stepHosts), m_hosts.end());
+    std::erase_if(m_hosts, [](const Host &host) { return !host.isInStep; });
     std::set<ResourcePath> seated;
     for (const Host &host : m_hosts)
         seated.insert(host.path);
     for (const std::string &repair : repairs) {
         if (const auto path = ResourcePath::parse(toByteArray(repair)); path && !seated.contains(*path))
             m_hosts.push_back(
-                {{.path = *path, .service = path->collection().name().toByteArray(), .takesTurns = true}});
+                {{.path = *path, .service = path->collection().name().toByteArray(), .takesTurns = true}, false});
     }
 }
 

@@ -31,6 +31,7 @@ public:
 
 private:
     struct Host : WatchedHost {
+        bool isInStep = true; ///< Otherwise it is a repair.
         bool wasReached = false; ///< If it is missing, it may be restarting because of the rollout.
         bool isWaiting = false; ///< It keeps a candidate until its turn.
         bool isReturning = false; ///< It has been seen with a candidate after its turn.
@@ -53,7 +54,6 @@ private:
     qint64 m_quietUntil; ///< A host may have got its turn just before the rollback, or return before it is read.
     size_t m_count = 0;
     std::vector<Host> m_hosts;
-    size_t m_stepHosts = 0; ///< How many of them are in the steps. The others are repairs.
     std::vector<std::string> m_repairs;
     size_t m_readHosts = 0; ///< How many of them an update reads.
 };
