@@ -176,8 +176,9 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
     const bool mustNotRepeat = failure.exitCode == 0 && (isJob() || mayHaveFinished(now));
     const bool isDown = failure.exitCode != 0 && (!isHealthy() || !m_options.hasHealthCheck);
-    // Without a health check, the nodes cannot tell whether the scout has succeeded.
-    const bool isScout = !m_options.hasHealthCheck || std::ranges::none_of(m_ledgers, &Ledger::leavesTrialToScout);
+    // A scout needs health checks. And a machine that has never served has no reason to prefer the earlier version.
+    const bool isScout = !m_options.hasHealthCheck || m_trial.start().lastStart() == Duration()
+        || std::ranges::none_of(m_ledgers, &Ledger::leavesTrialToScout);
     if (isExplained || fallBack(failure, now) || wasReloading || restoreRotations(failure, now)
         || (failure.exitCode != 0 && skipQueues(isDown && isScout, now)))
         return halt(mustNotRepeat ? Program::Stopping : Program::Restarting, now);
