@@ -63,8 +63,10 @@ const Ledger::Entry *Ledger::likelyCause(const HostCause &cause) const
     if (!entry || entry->isRestoredAfter(cause) || (cause == HostCause::Check && !isUsable(entry->state())))
         return nullptr;
     const Entry *proven = findLast([](const Entry &one) { return one.state() == Proven; });
-    if (entry->isLate() && proven && !differ(*proven->offer, *entry->offer))
-        return nullptr; // An undo
+    // An undo may fail its first trial, as with a password that was removed. Later failures are not blamed on it.
+    const bool isUntriedUndo = m_turn.reason() == TurnReason::Budget && !entry->evidence.mayBeGood();
+    if (entry->isLate() && proven && !differ(*proven->offer, *entry->offer) && !isUntriedUndo)
+        return nullptr;
     const bool isOnProbation = proven && entry != proven && m_options.probation > Duration();
     return !entry->isRegular() || cause == HostCause::Reload || isOnProbation ? entry : nullptr;
 }

@@ -179,7 +179,8 @@ void Checker::remembered(const std::optional<RefusedVersion> &refusal)
         const bool isEarlierFailing = m_isFailing && wasStored(name) && m_texts[name] != textOf(m_application.given);
         m_refusals.try_emplace(name, Refusal{m_texts[name], false, isEarlierFailing});
         const bool isNew = m_everRefused.insert(name).second;
-        require(!isNew || name != m_received || m_texts[name] != m_proven || !m_world.keepsVersions(),
+        require(!isNew || name != m_received || m_texts[name] != m_proven || !m_world.keepsVersions()
+                    || m_world.hasBudget,
                 "The proven content is refused.");
     }
     followProbation();

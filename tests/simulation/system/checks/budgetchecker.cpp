@@ -42,6 +42,7 @@ void BudgetChecker::happened(const Script::Event &event)
     if (event.action == Emergency)
         m_emergencies.insert(config);
     m_undo = event.action == Undo && m_everStored.contains(config) ? std::optional(write) : std::nullopt;
+    m_isLastChangeUndo = event.action == Undo;
     m_undoWitnesses.clear();
     for (const auto &[number, time] : m_served[config]) {
         if (m_world.machines[number].configs[write.application] != config)
@@ -95,7 +96,7 @@ void BudgetChecker::interrupts(const Machine &machine, const Machine::Configs &n
     const bool wasServing = isServing(machine) && machine.heardSince;
     m_interruptedAt[machine.number] = m_world.now();
     if (wasServing)
-        m_inTurn.insert(machine.number);
+        m_inTurn.emplace(machine.number, Turn{m_world.now(), machine.configs, m_isLastChangeUndo});
     const bool isEmergency = std::ranges::any_of(Script::applications, [&](Script::Application application) {
         return next[application] != machine.configs[application] && m_emergencies.contains(next[application]);
     });
@@ -230,6 +231,7 @@ void BudgetChecker::tick(Registry &registry)
             || machine.isTerminating)
             m_obstructedAt = std::max(m_obstructedAt, m_world.now());
         checkLag(machine, stored);
+        checkReturn(machine);
     }
     checkUndo();
 }
@@ -267,6 +269,19 @@ void BudgetChecker::checkLag(const Machine &machine, const Machine::Configs &sto
         if (oldest != m_writes.end() && m_world.now() > std::max(oldest->time, m_obstructedAt) + maxLag)
             violated(Check::Lag, machine, "has got no write since the one at " + inSeconds(oldest->time));
     }
+}
+
+/// An instance that does not come up with an undo returns to the version with which it has just served.
+void BudgetChecker::checkReturn(const Machine &machine)
+{
+    const auto turn = m_inTurn.find(machine.number);
+    if (turn == m_inTurn.end() || !turn->second.isUndo || machine.runsSince.value_or(farAhead) > turn->second.time)
+        return;
+    if (machine.configs == turn->second.before || !m_world.wouldWork(machine, turn->second.before)
+        || m_world.wouldWork(machine, machine.configs))
+        turn->second.checkedAt = m_world.now();
+    else if (m_world.now() > turn->second.checkedAt + maxWait + 2 * m_world.restartTime())
+        violated(Check::Undo, machine, "stays down with an undo, although its version before would work");
 }
 
 /// An undo needs no canary, so its turns follow each other without a pause.

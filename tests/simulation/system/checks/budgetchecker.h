@@ -30,12 +30,20 @@ private:
         size_t config = 0;
     };
 
+    struct Turn {
+        VirtualTime time = 0;
+        Machine::Configs before{};
+        bool isUndo = false;
+        VirtualTime checkedAt = time; ///< The last time that a return would not have helped
+    };
+
     void checkGate(const Machine &machine, const Machine::Configs &next);
     void checkMaster(const Machine &machine, const Machine::Configs &next);
     void checkLastInService(const Machine &machine, const Machine::Configs &next);
     void checkScouts(const Machine &machine, Script::Application application);
     void checkHold(const Machine::Configs &stored);
     void checkLag(const Machine &machine, const Machine::Configs &stored);
+    void checkReturn(const Machine &machine);
     void checkUndo();
     void forgetServed(const Machine &machine);
     [[nodiscard]] bool isServing(const Machine &machine) const;
@@ -48,7 +56,7 @@ private:
     std::map<size_t, VirtualTime> m_interruptedAt; ///< By machine, until its next start
     std::map<size_t, VirtualTime> m_servedAt; ///< By machine, the last time that it has served and was registered
     std::multiset<size_t> m_crashes; ///< Has a machine once for each recent crash
-    std::set<size_t> m_inTurn; ///< The machines that Nesoi has interrupted, until they serve again
+    std::map<size_t, Turn> m_inTurn; ///< The machines that Nesoi has interrupted, until they serve again
     std::map<size_t, std::map<size_t, VirtualTime>>
         m_served; ///< When each configuration has last served on each machine
     std::map<size_t, std::set<size_t>> m_triedBy; ///< The machines that have started with each configuration
@@ -56,6 +64,7 @@ private:
     std::set<size_t> m_emergencies;
     std::set<size_t> m_everStored;
     std::set<size_t> m_rolledOutToMaster; ///< No other instance served when the rollout of these began.
+    bool m_isLastChangeUndo = false;
     std::optional<DirectWrite> m_undo; ///< Until the next change
     std::map<size_t, VirtualTime> m_undoWitnesses; ///< What m_served had for its configuration before
     VirtualTime m_partitionEnd = longAgo;

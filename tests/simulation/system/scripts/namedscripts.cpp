@@ -174,7 +174,17 @@ Script lastInService()
     return asEpisode(script, "flawed write");
 }
 
-constexpr std::array<NamedScript, 15> scripts{{
+Script failingUndo()
+{
+    Script script = service(2, 3 * second);
+    script.events.push_back({eventTime, OpenAddress});
+    store(script, eventTime, {.address = 1});
+    script.events.push_back({eventTime + minute, CloseAddress});
+    script.events.push_back({eventTime + 90 * second, Undo, {Script::Shop}});
+    return asEpisode(script, "undo");
+}
+
+constexpr std::array<NamedScript, 16> scripts{{
     {"repair-by-rollout", Setup::Budget, Check::Cost, repairByRollout},
     {"slow-start", Setup::Fallback, Check::Cost, slowStart},
     {"grown-start", Setup::Fallback, Check::Cost, grownStart},
@@ -190,6 +200,7 @@ constexpr std::array<NamedScript, 15> scripts{{
     {"master-as-canary", Setup::Budget, Check::Master, masterAsCanary},
     {"outage-during-hold", Setup::Budget, Check::Hold, outageDuringHold},
     {"last-in-service", Setup::Budget, Check::Master, lastInService},
+    {"failing-undo", Setup::Budget, Check::Undo, failingUndo},
 }};
 
 } // namespace
