@@ -100,6 +100,8 @@ void BudgetChecker::interrupts(const Machine &machine, const Machine::Configs &n
     const bool isEmergency = std::ranges::any_of(Script::applications, [&](Script::Application application) {
         return next[application] != machine.configs[application] && m_emergencies.contains(next[application]);
     });
+    if (m_failedAt.contains(machine.number) && m_world.now() < m_failedAt.at(machine.number) + reportTime)
+        return count(Check::Gate, "excused: the nodes cannot know yet that it has recovered");
     if (!wasServing || isEmergency || m_world.now() < m_partitionEnd || m_world.script.isJob())
         return;
     checkGate(machine, next);
@@ -211,8 +213,10 @@ void BudgetChecker::tick(Registry &registry)
         if (machine.isRetired)
             continue;
         if (!isServing(machine) && m_world.now() > machine.readyAt.value_or(farAhead)
-            && !m_interruptedAt.contains(machine.number))
+            && !m_interruptedAt.contains(machine.number)) {
             forgetServed(machine);
+            m_failedAt[machine.number] = m_world.now();
+        }
         if (!isServing(machine) || !machine.heardSince) {
             m_busyAt = std::max(m_busyAt, m_world.now() + (m_inTurn.contains(machine.number) ? 0 : pauseAfterStop));
         } else {

@@ -55,6 +55,7 @@ private:
     std::map<std::pair<size_t, Script::Application>, VirtualTime> m_arrivals; ///< The time of a machine's newest write
     std::map<size_t, VirtualTime> m_interruptedAt; ///< By machine, until its next start
     std::map<size_t, VirtualTime> m_servedAt; ///< By machine, the last time that it has served and was registered
+    std::map<size_t, VirtualTime> m_failedAt; ///< By machine, the last time that its started program has failed
     std::multiset<size_t> m_crashes; ///< Has a machine once for each recent crash
     std::map<size_t, Turn> m_inTurn; ///< The machines that Nesoi has interrupted, until they serve again
     std::map<size_t, std::map<size_t, VirtualTime>>
