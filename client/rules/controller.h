@@ -129,8 +129,8 @@ public:
     /// All processes of the program that is Restarting have exited.
     void readyToRestart();
     void askedToExit();
-    /// The program was told to exit. A liveness probe does that, too. So if the program is not healthy, this refuses
-    /// the candidate of a rollout, and a second time lets it try another stored version.
+    /// The program was told to exit. A liveness probe does that, too. So if the program is neither healthy nor within
+    /// its usual start, this refuses the candidate of a rollout, and a second time lets it try another stored version.
     void stoppedFromOutside(Time now);
     /// The program is restarted for a change.
     void restart(Time now);

@@ -226,8 +226,10 @@ void Controller::stoppedFromOutside(Time now)
     // An earlier version needs no second stop if it is clearly late, because the stored one waits meanwhile.
     const Duration margin = std::max<Duration>(m_options.ttl.value_or(0s), m_trial.start().lastStart() / 2);
     bool givesUp = m_trial.start().isEarlier() && m_trial.isOverdue(now - margin);
+    const bool isUsualStart = m_trial.isStarting() && !m_trial.isOverdue(now);
     for (Ledger &ledger : m_ledgers) {
-        if (const Ledger::Entry *entry = ledger.likelyCause(failure.cause); entry && entry->isOfRollout())
+        const Ledger::Entry *entry = ledger.likelyCause(failure.cause);
+        if (entry && entry->isOfRollout() && !isUsualStart)
             ledger.fallBack(failure, now);
         else if (m_trial.isOverdue(now))
             givesUp |= ledger.noteStop();

@@ -134,6 +134,18 @@ class StartsAndExitsTest : public QObject
 private Q_SLOTS:
     // Slow starts
 
+    void aStopRefusesTheCandidateOfARolloutOnlyAfterTheUsualStart()
+    {
+        for (const seconds time : {2s, 7s}) {
+            Program program(6s);
+            program.startTimes["v2"] = never;
+            program.run->rollOut("v2", "v2");
+            program.pass(1s + time);
+            program.run->controller.stoppedFromOutside(program.run->now);
+            QCOMPARE(program.run->refused(), time < 6s ? "none" : "v2 check");
+        }
+    }
+
     void theNextRunRemembersTheStartTime()
     {
         Program program(70s);

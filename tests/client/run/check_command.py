@@ -82,9 +82,9 @@ class Reports(FragileTest):
         self.await_loaded(1, "sick", 1)
 
     def test_an_instance_that_is_stopped_while_it_is_failing_has_failed(self):
-        client = self.run_fragile(f"{FILE} {PATIENT} --on-change restart")
+        client = self.run_fragile(f"{FILE} {PATIENT} --on-change HUP")
         self.roll_out(b'"sick"')
-        self.await_loaded(1, "sick")
+        client.await_output("The --check-command failed with exit code 1.")
         client.stop()
         self.assert_fails("stopped while its health check was failing")
 
