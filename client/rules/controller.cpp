@@ -373,7 +373,21 @@ Controller::Duration Controller::checked(bool isHealthy, Time now)
     const Duration interval = m_trial.processCheck(isHealthy, now);
     shareHabits();
     // The next turn waits for the result of a trial, and a program that has recovered must not become the scout.
-    return isTrying() || m_scout ? std::min<Duration>(interval, 1s) : interval;
+    return isTrying() || m_scout || watchesForDeploy() ? std::min<Duration>(interval, 1s) : interval;
+}
+
+void Controller::foundNoProgram()
+{
+    if (!m_options.hasChild) // A child cannot be restarted unnoticed.
+        m_trial.suspectRestart();
+}
+
+bool Controller::watchesForDeploy() const
+{
+    const auto awaitsTurn = [](const Ledger &ledger) {
+        return ledger.lateState() == LateState::Waiting && ledger.turn().reason() == TurnReason::Budget;
+    };
+    return !m_options.hasChild && m_options.hasHealthCheck && std::ranges::any_of(m_ledgers, awaitsTurn);
 }
 
 /// Each ledger has its own memory, and the next run may use only some of the applications.

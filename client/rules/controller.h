@@ -123,6 +123,10 @@ public:
     void beginChecks(bool isJustStarted, Time now);
     /// Returns an upper limit for the time until the next check.
     Duration checked(bool isHealthy, Time now);
+    /// A check has failed without a response from the program. Call it before checked().
+    void foundNoProgram();
+    /// Returns whether turns are under way, and only a failed check can tell the others that a deploy uses the budget.
+    [[nodiscard]] bool watchesForDeploy() const;
 
     /// The program has exited, or cannot be started. Afterwards it is Restarting or Stopping.
     void exited(const RefusedVersion &failure, Time now);

@@ -37,11 +37,13 @@ void ReportRule::expectStart(Duration limit, Time now)
     m_slowStartEnd = limit > 3 * m_interval ? now + limit : now;
 }
 
-void ReportRule::checkFailed(const std::string &detail, Time now)
+void ReportRule::checkFailed(const std::string &detail, Time now, bool isUrgent)
 {
     m_failingSince = m_failingSince.value_or(now);
     // Neither a single failure nor the usual start of a program makes it unhealthy.
-    if (now >= m_slowStartEnd && now - *m_failingSince >= (m_passedAt ? m_interval * 9 / 10 : 3 * m_interval))
+    const bool hasLasted
+        = now >= m_slowStartEnd && now - *m_failingSince >= (m_passedAt ? m_interval * 9 / 10 : 3 * m_interval);
+    if (hasLasted || (isUrgent && m_phase && m_phase->state == InstanceState::Serving))
         m_failure = Report{InstanceState::Unhealthy, detail, *m_failingSince, now};
 }
 

@@ -39,8 +39,9 @@ public:
     void stopUnasked(std::string reason, Time now);
     /// The program starts, and is known to need up to this time. Until then, failing checks are no failure.
     void expectStart(Duration limit, Time now);
-    /// A failure lasts until a check passes, even if the program is restarted.
-    void checkFailed(const std::string &detail, Time now);
+    /// A failure lasts until a check passes, even if the program is restarted. isUrgent: if the program has just
+    /// served, this one failure is reported.
+    void checkFailed(const std::string &detail, Time now, bool isUrgent = false);
     void checkPassed(Time now);
     /// isDisplaced: another instance has the host.
     void setDisplaced(bool isDisplaced, Time now);

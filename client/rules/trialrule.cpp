@@ -60,6 +60,7 @@ TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
         m_start.endExtension();
         m_healthyAt = now;
         m_healthyCandidate = m_candidate;
+        m_mayBeRestarting = false;
         m_failures = 0;
         m_failsAt.reset();
     } else if (m_candidate && ++m_failures >= 2) { // One failure changes nothing: this machine may have been frozen.
@@ -93,8 +94,10 @@ TrialRule::Time TrialRule::deadline() const
 {
     // A rollout must learn of a failure before the host expires. Otherwise each version gets its full time.
     const Time earliest = m_candidate->isCandidate() ? Time() : m_triedSince;
-    // A fallback can cost two starts, which a much shorter outage is not worth.
-    const Duration patience = m_candidate->isCandidate() ? Duration() : m_start.lastStart() / 4;
+    // A fallback can cost two starts, which a much shorter outage is not worth. A deploy takes a whole start.
+    const Duration outage
+        = m_mayBeRestarting && m_candidate == m_healthyCandidate ? m_start.knownLimit() : m_start.lastStart() / 4;
+    const Duration patience = m_candidate->isCandidate() ? Duration() : outage;
     if (m_healthyAt)
         return std::max(*m_healthyAt, earliest) + std::max(m_ttl * 3 / 4, patience);
     if (m_candidate->timeout)

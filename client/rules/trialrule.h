@@ -28,6 +28,8 @@ public:
     void programStarted(Time now, bool isMeasurable = true);
     /// candidate: what the program tries from now on, or null.
     void setCandidate(const SharedOffer &candidate, Time now);
+    /// Something else may be restarting the program. That holds until a check succeeds.
+    void suspectRestart() { m_mayBeRestarting = true; }
     /// Returns an upper limit for the time until the next check.
     Duration processCheck(bool isHealthy, Time now);
 
@@ -58,6 +60,7 @@ private:
     int m_failures = 0; ///< Checks with the candidate since the last success
     std::bitset<60> m_lapses; ///< Which of the last checks with the candidate have failed right after a success
     int m_failuresOfProgram = 0; ///< Checks since its start or the last success
+    bool m_mayBeRestarting = false;
     Time m_startedAt;
     std::optional<Time> m_exactStart; ///< m_startedAt, unless the program may have started earlier
     std::optional<Time> m_healthyAt; ///< The last success since the start

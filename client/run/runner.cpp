@@ -46,7 +46,11 @@ Runner::Runner(Nodes nodes, RunOptions options)
     m_registration.emplace(m_loop, m_nodes, *m_options.host);
     m_reporter.emplace(m_loop, m_nodes, m_options.host->path(), m_applications);
     m_hostsTurn.emplace(m_loop, m_nodes, m_options.host->path(), m_controller, [this] { reconcile(); });
-    m_registration->setCheckObserver([this](bool isHealthy) {
+    m_registration->setCheckObserver([this](const std::optional<HealthCheck::Fault> &failure) {
+        const bool isHealthy = !failure;
+        if (failure && !failure->isResponse)
+            m_controller.foundNoProgram();
+        m_registration->setFailureUrgent(m_controller.watchesForDeploy());
         afterCheck(isHealthy);
         if (isHealthy && m_controller.isLoaded())
             m_registration->setAction(std::nullopt);

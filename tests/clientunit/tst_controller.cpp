@@ -77,6 +77,18 @@ class ControllerTest : public QObject
 private Q_SLOTS:
     // Restarts
 
+    void serviceBesideIsCheckedEachSecondWhileItWaitsForItsTurn()
+    {
+        for (const Controller::Options &options : {beside, guarded}) {
+            Driver instance = running(options);
+            QVERIFY(!instance.controller.watchesForDeploy());
+            instance.ledger.store(stored("v2", "new"), TurnReason::Budget);
+            instance.act();
+            QCOMPARE(instance.controller.watchesForDeploy(), !options.hasChild);
+            QCOMPARE(instance.controller.checked(true, instance.now) == 1s, !options.hasChild);
+        }
+    }
+
     void onlyTheFailureOfARunningProgramIsBlamedOnItsConfiguration()
     {
         Driver waiting(signalled);

@@ -64,6 +64,16 @@ private Q_SLOTS:
         QVERIFY(!instance.rule.report());
     }
 
+    void anUrgentFailureIsReportedAtOnceUnlessTheProgramStarts()
+    {
+        Started instance;
+        instance.rule.checkFailed("It fails.", instance.now, true);
+        QVERIFY(!instance.reports(State::Unhealthy));
+        instance.check("+");
+        instance.rule.checkFailed("It fails.", instance.now, true);
+        QVERIFY(instance.reports(State::Unhealthy));
+    }
+
     void aStartThatIsKnownToBeSlowIsNoFailure()
     {
         Started instance;

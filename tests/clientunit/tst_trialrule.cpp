@@ -97,6 +97,31 @@ private Q_SLOTS:
         QVERIFY(program.rule.failsAt() == healthyAt + 30s);
     }
 
+    void restartFromOutsideGetsTheTimeToStartDuringAProbation()
+    {
+        Checked program;
+        program.now += 19s;
+        program.check("+");
+        program.reloadOnProbation();
+        program.check("+");
+        program.rule.suspectRestart();
+        program.check("--");
+        QVERIFY(program.rule.failsAt() == program.now - 2s + 60s);
+        program.check("+--");
+        QVERIFY(program.rule.failsAt() == program.now - 2s + 9s);
+    }
+
+    void restartFromOutsideExcusesNoVersionThatWasNeverHealthy()
+    {
+        Checked program;
+        program.now += 19s;
+        program.check("+");
+        program.reloadOnProbation();
+        program.rule.suspectRestart();
+        program.check("--");
+        QVERIFY(program.rule.failsAt() == program.now - 2s + 9s);
+    }
+
     void successEndsTheDoubt()
     {
         Checked program;

@@ -52,7 +52,8 @@ void HealthCheck::processResponse(const HttpResponse &response)
         return startCommand();
     const std::string detail
         = response.error.empty() ? "HTTP status " + std::to_string(response.status) : response.error;
-    m_done(Fault{"The health check " + withoutPassword(m_options.url) + " is failing: " + detail + '.', detail});
+    m_done(Fault{"The health check " + withoutPassword(m_options.url) + " is failing: " + detail + '.', detail,
+                 response.error.empty()});
 }
 
 void HealthCheck::startCommand()

@@ -28,6 +28,7 @@ public:
     struct Fault {
         std::string sentence; ///< For the log
         std::string detail; ///< For the nodes, so it has neither the URL nor any output
+        bool isResponse = false; ///< The program has sent an HTTP status, so it is running.
     };
     /// Gets nothing after a success.
     using Done = std::function<void(const std::optional<Fault> &failure)>;

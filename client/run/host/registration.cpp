@@ -290,7 +290,7 @@ void Registration::processCheck(const std::optional<HealthCheck::Fault> &failure
         m_health.setRemark({});
         sendHeartbeat();
     } else {
-        m_state.checkFailed(failure->detail, Clock::now());
+        m_state.checkFailed(failure->detail, Clock::now(), m_isFailureUrgent);
         if (m_state.isDisplaced() && !m_request.isInFlight()) // The failure counts once the other instance is gone.
             requestEntry();
     }
@@ -303,7 +303,7 @@ void Registration::processCheck(const std::optional<HealthCheck::Fault> &failure
     if (isFirst && !isStarting) // Instances that have started together must not send their heartbeats together.
         interval -= interval * (std::random_device()() % 1000) / 2000;
     if (m_checkObserver)
-        interval = std::min(interval, m_checkObserver(isHealthy));
+        interval = std::min(interval, m_checkObserver(failure));
     m_checkTimer.start(std::max<Clock::duration>(m_checkedAt + interval - Clock::now(), 0s));
 }
 

@@ -63,7 +63,7 @@ struct HeartbeatObserver {
 };
 
 /// Gets the result of each check, and returns an upper limit for the time until the next one.
-using CheckObserver = std::function<Clock::duration(bool isHealthy)>;
+using CheckObserver = std::function<Clock::duration(const std::optional<HealthCheck::Fault> &failure)>;
 
 /// Returns an endpoint with the address if it has no host, such as "http://:8080/" or ":9100".
 std::string withAddress(const std::string &endpoint, const std::string &address);
@@ -100,6 +100,8 @@ public:
     /// In a trial, the attribute `nesoi_trial` identifies this process.
     void setVersions(Versions versions, bool isTrial);
     void setNotes(HostNotes notes);
+    /// See ReportRule::checkFailed().
+    void setFailureUrgent(bool isUrgent) { m_isFailureUrgent = isUrgent; }
     /// reason: a fixed sentence. See ReportRule::enter().
     void enter(InstanceState state, std::string reason);
     void stopUnasked(std::string reason); ///< See ReportRule::stopUnasked().
@@ -187,6 +189,7 @@ private:
     Clock::time_point m_expiresAt; ///< The host has expired at this time, unless there is another heartbeat.
     bool m_mayBeRegistered = false; ///< A node may have the host.
     bool m_isLeftToExpire = false;
+    bool m_isFailureUrgent = false;
     bool m_isHeartbeatDue = false; ///< A check has succeeded while a request was in flight.
     bool m_isOutOfService = false; ///< According to the last PUT
     std::string m_etag; ///< Condition for the next write; empty: it replaces every entry
