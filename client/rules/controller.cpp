@@ -20,6 +20,11 @@ namespace
 
 constexpr Controller::Duration writeRetryPause = 10s;
 
+bool differInHosts(Controller::Files files)
+{
+    return files == Controller::Files::NoHosts || files == Controller::Files::NewHosts;
+}
+
 } // namespace
 
 Controller::Controller(Options options)
@@ -123,7 +128,7 @@ Controller::Plan Controller::plan(Files renderings, Duration splay, Time now)
     Plan plan{.versions = wantedVersions()};
     if (mustKeepFiles())
         return plan;
-    if (!isRunning() || compareFiles(renderings) != Files::NewHosts)
+    if (!isRunning() || !differInHosts(compareFiles(renderings)))
         m_hostsTurn.reset();
     if (m_program == Program::Waiting || m_program == Program::Prepared)
         plan.action = planStart(renderings, now);
@@ -170,7 +175,7 @@ Controller::Action Controller::planChange(Files renderings, Duration splay, Time
     const Files files = compareFiles(renderings);
     if (now >= m_reloads.retryAt().value_or(Time::max()) && retryReload(now))
         return Action::Retry;
-    if (files == Files::NewHosts && awaitsTurnForHosts(now)) {
+    if (differInHosts(files) && awaitsTurnForHosts(files, now)) {
         m_writeAt.reset();
         return Action::Wait;
     }
@@ -191,16 +196,18 @@ Controller::Action Controller::planChange(Files renderings, Duration splay, Time
     return Action::Announce;
 }
 
-bool Controller::awaitsTurnForHosts(Time now)
+bool Controller::awaitsTurnForHosts(Files files, Time now)
 {
     const auto hasTurn
         = [](const Ledger &ledger) { return ledger.wanted() != ledger.written() && ledger.wanted()->isCandidate(); };
+    const bool expectsReturn = files == Files::NoHosts && (!m_hostsTurn || m_hostsTurn->isRecent(now));
     // The old hosts may be the cause of a failure. But a short outage is not worth a slow start.
-    const bool isDown = m_trial.isFailing(now - m_trial.start().lastStart());
+    const bool isDown = !expectsReturn && m_trial.isFailing(now - m_trial.start().lastStart());
     if (!m_options.interrupts || !m_options.ttl || !isLoaded() || isDown || std::ranges::any_of(m_ledgers, hasTurn))
         return false;
     if (!m_hostsTurn)
         m_hostsTurn.emplace(now);
+    m_hostsTurn->setPaused(expectsReturn);
     if (m_hostsTurn->hasCome() && !m_hostsTurn->waitsSince().empty() && !m_writeAt)
         hurry(); // The queue has spread the restarts, and would not wait for --splay.
     return !m_hostsTurn->hasCome();

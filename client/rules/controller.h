@@ -54,6 +54,7 @@ public:
         Unavailable, ///< A first rendering or verification is pending.
         Unwritten,
         Changed,
+        NoHosts, ///< Like NewHosts, but a list has become empty.
         NewHosts, ///< Only the hosts in a template differ, and most of the old ones still exist.
         Renamed, ///< Only the names of versions differ.
         HeldBack, ///< New hosts wait for Action::Retry.
@@ -180,7 +181,7 @@ private:
     [[nodiscard]] bool needsWaitingVersion(Time now) const;
     bool skipQueues(bool evenIfHeld, Time now);
     void tryTogether();
-    [[nodiscard]] bool awaitsTurnForHosts(Time now);
+    [[nodiscard]] bool awaitsTurnForHosts(Files files, Time now);
     [[nodiscard]] const Ledger *doubtedLedger() const;
     [[nodiscard]] std::optional<Time> failsAt() const;
     void followChecks(Time now);

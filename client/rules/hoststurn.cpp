@@ -13,7 +13,9 @@ void HostsTurn::observe(const TurnPlace &place, Time now)
         return;
     if (m_waitsSince.empty())
         m_waitsSince = place.version;
-    m_rule.observe(place, false, now);
+    TurnPlace own = place;
+    own.isPaused |= m_isPaused;
+    m_rule.observe(own, false, now);
     missPlace(now); // The node may not know the host.
 }
 

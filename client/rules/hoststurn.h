@@ -17,6 +17,9 @@ class HostsTurn
 public:
     using Time = TurnRule::Time;
 
+    /// How long a program keeps the hosts of a list that has become empty, because they may return.
+    static constexpr std::chrono::seconds longestGap{30};
+
     explicit HostsTurn(Time now)
         : m_begunAt(now)
     {
@@ -26,7 +29,10 @@ public:
     void observe(const TurnPlace &place, Time now);
     /// No node has responded.
     void missPlace(Time now);
+    /// While it is paused, no place begins the turn. That has no effect without a budget.
+    void setPaused(bool isPaused) { m_isPaused = isPaused; }
 
+    [[nodiscard]] bool isRecent(Time now) const { return now < m_begunAt + longestGap; }
     [[nodiscard]] bool hasCome() const { return m_needsNone || m_rule.state() == LateState::Trying; }
     /// Returns the cluster's time of its first place, or an empty string before that.
     [[nodiscard]] const std::string &waitsSince() const { return m_waitsSince; }
@@ -37,6 +43,7 @@ private:
     TurnRule m_rule{TurnReason::Budget};
     std::string m_waitsSince;
     bool m_needsNone = false;
+    bool m_isPaused = false;
 };
 
 } // namespace nesoi::client

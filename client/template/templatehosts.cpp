@@ -290,6 +290,8 @@ SelectedHosts selectHosts(const ConfigValue &hosts, const HostSelection &selecti
 
 bool areMostGone(const ConfigValue &before, const ConfigValue &after)
 {
+    if (after.children.empty())
+        return false;
     const auto identityOf
         = [](const ConfigValue &entry) { return entry.at("name").text + printCompact(entry.at("endpoints")); };
     std::map<std::string, const ConfigValue *> entries;
@@ -306,7 +308,24 @@ bool areMostGone(const ConfigValue &before, const ConfigValue &after)
         else if (!entry.find("endpoints") && std::ranges::any_of(entry.children, hasLostHosts))
             return true;
     }
-    return before.children.empty() ? !after.children.empty() : 2 * gone > before.children.size();
+    return before.children.empty() || 2 * gone > before.children.size();
+}
+
+bool hasBecomeEmpty(const ConfigValue &before, const ConfigValue &after)
+{
+    if (after.children.empty())
+        return !before.children.empty();
+    std::map<std::string, const ConfigValue *> services;
+    for (const ConfigValue &entry : after.children) {
+        if (!entry.find("endpoints"))
+            services.emplace(entry.at("name").text, &entry);
+    }
+    return std::ranges::any_of(before.children, [&services](const ConfigValue &entry) {
+        const auto found = services.find(entry.at("name").text);
+        return found != services.end() && std::ranges::any_of(entry.children, [&found](const ConfigValue &member) {
+                   return member.key.starts_with("hosts") && hasBecomeEmpty(member, found->second->at(member.key));
+               });
+    });
 }
 
 } // namespace nesoi::client

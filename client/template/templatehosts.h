@@ -55,7 +55,9 @@ struct SelectedHosts {
 SelectedHosts selectHosts(const ConfigValue &hosts, const HostSelection &selection);
 
 /// Compares two lists of hosts, or of services with such lists. Returns true if more than half of the entries of a list
-/// have left or moved, or if an empty list has got some.
+/// have left or moved, or if an empty list has got some. A list that is empty now does not count.
 bool areMostGone(const ConfigValue &before, const ConfigValue &after);
+/// Compares the same kinds of lists. Returns true if one of them has lost its last entry.
+bool hasBecomeEmpty(const ConfigValue &before, const ConfigValue &after);
 
 } // namespace nesoi::client

@@ -45,7 +45,19 @@ private Q_SLOTS:
     {
         QVERIFY(!areMostGone(hostsNamed("abcd"), hostsNamed("ab")));
         QVERIFY(areMostGone(hostsNamed("abc"), hostsNamed("a")));
-        QVERIFY(areMostGone(hostsNamed("a"), hostsNamed("")));
+    }
+
+    void listThatBecomesEmptyIsAnotherCase()
+    {
+        QVERIFY(!areMostGone(hostsNamed("a"), hostsNamed("")));
+        QVERIFY(hasBecomeEmpty(hostsNamed("a"), hostsNamed("")));
+        QVERIFY(!hasBecomeEmpty(hostsNamed("a"), hostsNamed("b")));
+        QVERIFY(!hasBecomeEmpty(hostsNamed(""), hostsNamed("")));
+        const ConfigValue before = servicesWith({{"mail", "a"}, {"shop", "a"}});
+        const ConfigValue after = servicesWith({{"mail", ""}, {"shop", "a"}});
+        QVERIFY(!areMostGone(before, after));
+        QVERIFY(hasBecomeEmpty(before, after));
+        QVERIFY(!hasBecomeEmpty(after, before));
     }
 
     void newHostsDoNotCount()

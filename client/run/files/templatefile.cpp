@@ -23,6 +23,14 @@ bool areMostHostsGone(const TemplateValues &before, const TemplateValues &after)
     });
 }
 
+bool hasEmptiedList(const TemplateValues &before, const TemplateValues &after)
+{
+    return std::ranges::any_of(before, [&after](const auto &list) {
+        const auto found = after.find(list.first);
+        return found != after.end() && hasBecomeEmpty(list.second, found->second);
+    });
+}
+
 } // namespace
 
 TemplateFile::TemplateFile(EventLoop &loop, TemplateSources &sources, const RunOptions::Rendering &rendering,
@@ -128,10 +136,18 @@ void TemplateFile::choose(const Offers &chosen, const Offers &good)
         const Result<std::string, Error> goodBytes = render(good, *m_hosts);
         content.goodBytes = goodBytes ? *goodBytes : m_chosen ? m_chosen->goodBytes.value_or(m_chosen->bytes) : *bytes;
     }
-    content.canWait = hasOnlyNewHosts(chosen);
+    content.change = changeTo(chosen);
     if (!m_chosen || m_chosen->offers != content.offers)
         m_message.clear();
     m_chosen = std::move(content);
+}
+
+Controller::Files TemplateFile::changeTo(const Offers &chosen) const
+{
+    using enum Controller::Files;
+    if (!hasOnlyNewHosts(chosen))
+        return Changed;
+    return hasEmptiedList(*m_current->hosts, *m_hosts) ? NoHosts : NewHosts;
 }
 
 /// Returns whether the file would stay as it is without the new hosts, and can do with the old ones for a while.
@@ -253,7 +269,7 @@ Controller::Files TemplateFile::state() const
     if (!m_current)
         return m_chosen ? Unwritten : Unavailable;
     if (hasChanged())
-        return m_chosen->canWait ? NewHosts : Changed;
+        return m_chosen->change;
     if (m_current->offers != m_chosen->offers)
         return Renamed;
     return m_heldBytes ? HeldBack : Current;

@@ -76,10 +76,11 @@ private:
         Offers offers{};
         SharedHosts hosts{}; ///< Null if the bytes are from the last run
         std::optional<std::string> goodBytes{}; ///< Set if one of the offers is a candidate
-        bool canWait = false; ///< See hasOnlyNewHosts().
+        Controller::Files change = Controller::Files::Changed; ///< What it is if the file has other bytes
     };
 
     [[nodiscard]] static bool contains(const std::optional<Content> &content, const SharedOffer &offer);
+    [[nodiscard]] Controller::Files changeTo(const Offers &chosen) const;
     [[nodiscard]] bool hasOnlyNewHosts(const Offers &chosen) const;
     void recallHosts(const Offers &chosen);
     void keepHosts() const;

@@ -127,7 +127,36 @@ class NewHosts(BudgetTest):
             self.delay_starts(FOREVER, host)
         for name in "ab":
             self.node.request("DELETE", f"/srv/db/{name}")
-        await_restarts("", 3)
+        self.node.put("/srv/db/c", {"endpoints": {}})
+        await_restarts("c", 3)
+
+    def empty_the_list(self) -> None:
+        (self.folder / "template").write_text("{{#srv/db}}{{name}}{{/srv/db}}")
+        self.node.put("/srv/db/a", {"endpoints": {}})
+        self.start_fleet(*PAIR, options=f"--template ../template=etc/hosts {PATIENT}")
+        self.node.request("DELETE", "/srv/db/a")
+        eventually("both wait", lambda: self.waiting_for_hosts() == 2)
+
+    def waiting_for_hosts(self) -> int:
+        return sum("nesoi_hosts_turn" in host for host in self.node.get("/srv/shop").values())
+
+    def test_a_gap_in_a_list_restarts_nothing(self):
+        self.empty_the_list()
+        self.node.put("/srv/db/a", {"endpoints": {}})
+        eventually("none waits", lambda: self.waiting_for_hosts() == 0)
+        self.assertEqual([self.starts(host) for host in PAIR], [[1], [1]])
+
+    def test_a_list_that_stays_empty_arrives_late_and_in_turns(self):
+        self.empty_the_list()
+        emptied = time.monotonic()
+        with self.watching_outages(PAIR) as outages:
+            eventually("a restart", lambda: outages, ROLLOUT_LIMIT)
+            self.assertGreater(time.monotonic() - emptied, 20)
+            for host in PAIR:
+                self.await_starts(1, 1, host=host)
+                self.assertEqual((self.folder / host / "etc/hosts").read_text(), "")
+            self.await_all(self.base, PAIR)
+        self.assertEqual(sorted(outages), [[host] for host in PAIR])
 
 
 class Masters(BudgetTest):
