@@ -109,7 +109,8 @@ void ApplicationWatch::receiveStored(const HttpResponse &response)
     if (stored.reason != TurnReason::Budget || m_ledger.written())
         return receiveDocument(stored);
     m_postponed = std::move(stored);
-    m_turns->readStartVersion([this](const StartVersion &start) { receiveStartVersion(start); });
+    if (!m_controller.isRunning())
+        m_turns->readStartVersion([this](const StartVersion &start) { receiveStartVersion(start); });
 }
 
 void ApplicationWatch::receiveStartVersion(const StartVersion &start)
@@ -243,7 +244,10 @@ void ApplicationWatch::followRollout()
 
 void ApplicationWatch::follow()
 {
-    if (m_postponed && (m_ledger.written() || (m_ledger.refusal() && !m_ledger.good())))
+    // The program has started with the last file of a template. The stored version needs a turn to replace that.
+    if (m_postponed && m_controller.isRunning() && !m_ledger.written())
+        m_ledger.keepFiles(m_options.keepsVersions() ? m_copy.read() : withRecordedVersion(m_copy.read()));
+    if (m_postponed && (m_ledger.written() || m_controller.isRunning() || (m_ledger.refusal() && !m_ledger.good())))
         receiveDocument(*std::exchange(m_postponed, {}));
     const SharedOffer &candidate = m_candidateSecrets.result();
     if (m_rollout && m_rollout->rule().isWithdrawn()

@@ -159,6 +159,33 @@ class NewHosts(BudgetTest):
         self.assertEqual(sorted(outages), [[host] for host in PAIR])
 
 
+class EditedTemplates(BudgetTest):
+    def deploy_a_template_before_its_key(self, options: str) -> None:
+        options += f" --template ../template=etc/pool {PATIENT}"
+        self.node.put("/app/pool", {"config": {"min": 1}})
+        (self.folder / "template").write_text("{{app/pool/min}}")
+        clients = self.start_fleet(*PAIR, options=options)
+        (self.folder / "template").write_text("{{app/pool/min}}-{{app/pool/max}}")
+        for host, client in zip(PAIR, clients):
+            client.process.terminate()
+            client.process.wait()
+            self.start_instance(options, host)
+            self.await_serving(self.base, host)
+
+        with self.watching_outages(PAIR) as outages:
+            self.node.put("/app/pool", {"config": {"min": 1, "max": 5}})
+            eventually("the restarts", lambda: all(len(self.starts(host)) == 3 for host in PAIR), ROLLOUT_LIMIT)
+            self.await_all(self.base, PAIR)
+        self.assertEqual([(self.folder / host / "etc/pool").read_text() for host in PAIR], ["1-5", "1-5"])
+        self.assertEqual(sorted(outages), [[host] for host in PAIR])
+
+    def test_the_write_that_repairs_a_template_arrives_in_turns(self):
+        self.deploy_a_template_before_its_key("")
+
+    def test_it_also_arrives_with_fallback(self):
+        self.deploy_a_template_before_its_key("--fallback 1h")
+
+
 class Masters(BudgetTest):
     def test_the_master_goes_last(self):
         self.start_instance(f"--attribute master=true {PATIENT}", "web1")
