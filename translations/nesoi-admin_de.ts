@@ -7688,6 +7688,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Prüfen Sie, ob die Token dieser Instanzen die Anwendung und ihre Secrets lesen dürfen.</translation>
     </message>
     <message>
+        <source>Instances have refused a recent version, and no later one has passed yet.</source>
+        <translation>Instanzen haben eine der letzten Versionen verweigert, und noch hat sich keine spätere bewährt.</translation>
+    </message>
+    <message>
+        <source>None of them is in a service that counts under the policy.</source>
+        <translation>Keine davon gehört zu einem Dienst, der laut Richtlinie zählt.</translation>
+    </message>
+    <message>
+        <source>The application does not exist, but instances use it.</source>
+        <translation>Die Anwendung existiert nicht, wird aber von Instanzen verwendet.</translation>
+    </message>
+    <message>
+        <source>Restore a backup, or create the application again.</source>
+        <translation>Stellen Sie eine Sicherung wieder her, oder erstellen Sie die Anwendung erneut.</translation>
+    </message>
+    <message>
         <source>The instances change in turns. If this lasts, see their logs.</source>
         <translation>Die Instanzen wechseln nacheinander. Wenn das anhält, sehen Sie in ihren Logs nach.</translation>
     </message>

@@ -7688,6 +7688,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Check that the tokens of these instances may read the application and its secrets.</translation>
     </message>
     <message>
+        <source>Instances have refused a recent version, and no later one has passed yet.</source>
+        <translation>Instances have refused a recent version, and no later one has passed yet.</translation>
+    </message>
+    <message>
+        <source>None of them is in a service that counts under the policy.</source>
+        <translation>None of them is in a service that counts under the policy.</translation>
+    </message>
+    <message>
+        <source>The application does not exist, but instances use it.</source>
+        <translation>The application does not exist, but instances use it.</translation>
+    </message>
+    <message>
+        <source>Restore a backup, or create the application again.</source>
+        <translation>Restore a backup, or create the application again.</translation>
+    </message>
+    <message>
         <source>The instances change in turns. If this lasts, see their logs.</source>
         <translation>The instances change in turns. If this lasts, see their logs.</translation>
     </message>

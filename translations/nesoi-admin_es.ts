@@ -7688,6 +7688,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Compruebe que los tokens de esas instancias pueden leer la aplicación y sus secretos.</translation>
     </message>
     <message>
+        <source>Instances have refused a recent version, and no later one has passed yet.</source>
+        <translation>Algunas instancias rechazaron una versión reciente y ninguna posterior ha superado aún la prueba.</translation>
+    </message>
+    <message>
+        <source>None of them is in a service that counts under the policy.</source>
+        <translation>Ninguna pertenece a un servicio que cuente según la política.</translation>
+    </message>
+    <message>
+        <source>The application does not exist, but instances use it.</source>
+        <translation>La aplicación no existe, pero hay instancias que la usan.</translation>
+    </message>
+    <message>
+        <source>Restore a backup, or create the application again.</source>
+        <translation>Restaure una copia de seguridad o vuelva a crear la aplicación.</translation>
+    </message>
+    <message>
         <source>The instances change in turns. If this lasts, see their logs.</source>
         <translation>Las instancias cambian por turnos. Si esto se prolonga, consulte sus registros.</translation>
     </message>

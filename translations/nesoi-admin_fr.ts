@@ -7688,6 +7688,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Vérifiez que les jetons de ces instances peuvent lire l’application et ses secrets.</translation>
     </message>
     <message>
+        <source>Instances have refused a recent version, and no later one has passed yet.</source>
+        <translation>Des instances ont refusé une version récente, et aucune version ultérieure n’a encore réussi son essai.</translation>
+    </message>
+    <message>
+        <source>None of them is in a service that counts under the policy.</source>
+        <translation>Aucune n’appartient à un service qui compte selon la politique.</translation>
+    </message>
+    <message>
+        <source>The application does not exist, but instances use it.</source>
+        <translation>L’application n’existe pas, mais des instances l’utilisent.</translation>
+    </message>
+    <message>
+        <source>Restore a backup, or create the application again.</source>
+        <translation>Restaurez une sauvegarde ou recréez l’application.</translation>
+    </message>
+    <message>
         <source>The instances change in turns. If this lasts, see their logs.</source>
         <translation>Les instances changent à tour de rôle. Si cela dure, consultez leurs journaux.</translation>
     </message>

@@ -7584,6 +7584,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>該当するインスタンスのトークンがアプリケーションとそのシークレットを読み取れるか確認してください。</translation>
     </message>
     <message>
+        <source>Instances have refused a recent version, and no later one has passed yet.</source>
+        <translation>インスタンスが最近のバージョンを拒否し、それ以降のバージョンはまだ試行に合格していません。</translation>
+    </message>
+    <message>
+        <source>None of them is in a service that counts under the policy.</source>
+        <translation>いずれもポリシーで判定の対象となるサービスには属していません。</translation>
+    </message>
+    <message>
+        <source>The application does not exist, but instances use it.</source>
+        <translation>アプリケーションは存在しませんが、インスタンスが使用しています。</translation>
+    </message>
+    <message>
+        <source>Restore a backup, or create the application again.</source>
+        <translation>バックアップを復元するか、アプリケーションを作成し直してください。</translation>
+    </message>
+    <message>
         <source>The instances change in turns. If this lasts, see their logs.</source>
         <translation>インスタンスは順番に切り替わります。この状態が続く場合は、ログを確認してください。</translation>
     </message>

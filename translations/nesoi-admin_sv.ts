@@ -7688,6 +7688,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Kontrollera att instansernas token får läsa applikationen och dess hemligheter.</translation>
     </message>
     <message>
+        <source>Instances have refused a recent version, and no later one has passed yet.</source>
+        <translation>Instanser har avvisat en av de senaste versionerna, och ingen senare har klarat sig än.</translation>
+    </message>
+    <message>
+        <source>None of them is in a service that counts under the policy.</source>
+        <translation>Ingen av dem tillhör en tjänst som räknas enligt policyn.</translation>
+    </message>
+    <message>
+        <source>The application does not exist, but instances use it.</source>
+        <translation>Applikationen finns inte, men instanser använder den.</translation>
+    </message>
+    <message>
+        <source>Restore a backup, or create the application again.</source>
+        <translation>Återställ en säkerhetskopia eller skapa applikationen igen.</translation>
+    </message>
+    <message>
         <source>The instances change in turns. If this lasts, see their logs.</source>
         <translation>Instanserna byter i tur och ordning. Se deras loggar om det dröjer.</translation>
     </message>

@@ -7584,6 +7584,22 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>请检查这些实例的令牌是否有权读取该应用及其密钥。</translation>
     </message>
     <message>
+        <source>Instances have refused a recent version, and no later one has passed yet.</source>
+        <translation>实例拒绝了最近的一个版本，之后的版本尚未通过试运行。</translation>
+    </message>
+    <message>
+        <source>None of them is in a service that counts under the policy.</source>
+        <translation>这些实例都不属于策略所计入的服务。</translation>
+    </message>
+    <message>
+        <source>The application does not exist, but instances use it.</source>
+        <translation>应用不存在，但仍有实例在使用它。</translation>
+    </message>
+    <message>
+        <source>Restore a backup, or create the application again.</source>
+        <translation>请恢复备份，或重新创建该应用。</translation>
+    </message>
+    <message>
         <source>The instances change in turns. If this lasts, see their logs.</source>
         <translation>实例正在依次切换。如果这种情况持续，请查看它们的日志。</translation>
     </message>

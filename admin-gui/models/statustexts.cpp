@@ -325,6 +325,15 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
     case HeldWriteFailing:
         return {tr("The current version failed on the first instances, so it is held back from the others."),
                 situation == Held ? usual.nextStep : checkDisks, usual.label};
+    case EarlierRefused:
+        return {tr("Instances have refused a recent version, and no later one has passed yet."), usual.nextStep,
+                usual.label};
+    case NotCounting:
+        return explain(tr("None of them is in a service that counts under the policy."),
+                       tr("See the logs of these instances."));
+    case NotStored:
+        return {tr("The application does not exist, but instances use it."),
+                tr("Restore a backup, or create the application again.")};
     case CatchingUp:
     case Returning:
         return advise(tr("The instances change in turns. If this lasts, see their logs."));

@@ -18,7 +18,8 @@ Result<std::set<std::string>, HttpResponse> findRefusedApplications(Nodes &nodes
     const ConfigValue status = parseResponse(response.body);
     std::set<std::string> refused;
     for (const ConfigValue &entry : status.at("entries").children) {
-        if (parseStatusType(entry.at("type").text) == StatusType::VersionRefused)
+        if (parseStatusType(entry.at("type").text) == StatusType::VersionRefused
+            && parseStatusSituation(entry.at("situation").text) != StatusSituation::EarlierRefused)
             refused.insert(entry.at("path").text);
     }
     return refused;

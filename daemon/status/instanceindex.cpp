@@ -122,8 +122,10 @@ InstanceIndex::Absent InstanceIndex::absentOf(const Record &application) const
             if (turn == TurnState::Held && versions.used < stored) {
                 absent.held += std::ssize(hosts);
                 absent.heldWith = versions.used;
+                absent.hostsWithout.insert(absent.hostsWithout.end(), hosts.begin(), hosts.end());
             } else if (refuses && !versions.isUnwritable) {
                 absent.refusing += std::ssize(hosts);
+                absent.hostsWithout.insert(absent.hostsWithout.end(), hosts.begin(), hosts.end());
             }
         }
     }

@@ -47,6 +47,7 @@ public:
         qint64 refusing = 0;
         qint64 held = 0;
         qint64 heldWith = 0; ///< A version that those run
+        std::vector<QByteArray> hostsWithout{}; ///< The paths of those that are `refusing` or `held`
     };
     [[nodiscard]] Absent absentOf(const Record &application) const;
     [[nodiscard]] std::vector<ResourcePath> applicationsOf(const ResourcePath &host) const; ///< Only of a live host.

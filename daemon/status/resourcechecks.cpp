@@ -4,6 +4,7 @@
 #include "status/resourcechecks.h"
 
 #include "common/files/patches/writtenvalues.h"
+#include "instances/countingservices.h"
 #include "instances/hostreport.h"
 #include "resource/application.h"
 #include "resource/policy.h"
@@ -36,6 +37,24 @@ constexpr qint64 recentForUs = qint64(24) * 3600 * 1'000'000;
 QJsonObject detailsOfFailure(const RolloutHost &failure)
 {
     return QJsonDocument::fromJson(toByteArray(printCompact(failure.toJson()))).object();
+}
+
+ResourcePath hostAt(const QByteArray &path)
+{
+    return ResourcePath::restore(ResourceKind::Host, path);
+}
+
+/// Returns whether a service has a live instance that runs this version or a later one, and is past its trial.
+bool hasPassedIn(const QByteArray &service, qint64 version, const InstanceIndex::Groups &groups)
+{
+    const QByteArray prefix = service + '/';
+    return std::ranges::any_of(groups, [&](const auto &group) {
+        const auto &[versions, hosts] = group;
+        const bool isOnTrial = versions.turnState == TurnState::Trying || versions.turnState == TurnState::Retrying;
+        const auto host = hosts.lower_bound(prefix);
+        return versions.used >= version && versions.used != versions.refused && !isOnTrial && host != hosts.end()
+            && host->startsWith(prefix);
+    });
 }
 
 } // namespace
@@ -256,8 +275,10 @@ ResourceChecks::Entries ResourceChecks::checkApplication(const ResourcePath &app
     const RecordPointer record = m_store.findIncludingTombstone(application);
     if (!record) {
         m_lags.remove(application);
+        m_openRefusals.remove(application);
         m_board.setInstances(application.text(), {});
-        return checkKeptVersions(application);
+        const Entries kept = checkKeptVersions(application);
+        return kept.empty() ? checkMissingApplication(application) : kept;
     }
     const RolloutFacts rollout = m_rollouts.value(application);
     Entries entries = checkInstances(*record, rollout);
@@ -279,6 +300,24 @@ ResourceChecks::Entries ResourceChecks::checkApplication(const ResourcePath &app
     }
     std::ranges::move(checkBypasses(*record, rollout), std::back_inserter(entries));
     return entries;
+}
+
+/// For an application without a record or a tombstone, as after the loss of all data files.
+ResourceChecks::Entries ResourceChecks::checkMissingApplication(const ResourcePath &application)
+{
+    constexpr qint64 arrivalUs = 10'000'000; // A new version may reach this node after the hosts that use it.
+    qint64 instances = 0;
+    for (const auto &[versions, hosts] : m_instances.groupsOf(application)) {
+        if (versions.used != 0 && hasCome(versions.used + arrivalUs, application))
+            instances += std::ssize(hosts);
+    }
+    if (instances == 0)
+        return {};
+    return {{StatusType::ApplicationDeleted,
+             application.text(),
+             {{u"instances"_s, instances}},
+             0,
+             StatusSituation::NotStored}};
 }
 
 ResourceChecks::Entries ResourceChecks::checkBypasses(const Record &application, const RolloutFacts &rollout)
@@ -330,6 +369,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     std::optional<qint64> heldWith; // The version that instances run from which a restart budget holds this one back.
     const qint64 candidate = rollout.endedAt == 0 ? rollout.startedAt : 0;
     m_lags[path].update(application, candidate, m_instances.groupsOf(path), m_now);
+    const std::optional<OpenRefusal> openRefusal = trackRefusals(application, rollout);
     for (const auto &[versions, hosts] : m_instances.groupsOf(path)) {
         const bool hasCandidate = versions.used != 0 && versions.used == rollout.startedAt;
         const VersionStatus status = versions.compareWith(&application, candidate);
@@ -354,7 +394,9 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             counts.outdated += std::ssize(hosts);
             // The host may also have a version that is still on its way to this node.
             const qint64 since = std::max({storedAt, versions.used, hasCandidate ? rollout.endedAt : 0});
-            const std::optional<qint64> start = findOverdueStart(application, versions, since);
+            const bool waitsForGoodVersion = openRefusal && versions.turnState;
+            const std::optional<qint64> start
+                = waitsForGoodVersion ? std::nullopt : findOverdueStart(application, versions, since);
             if (start || !Lag::isInTurns(versions, application))
                 late[versions.lateState] += std::ssize(hosts);
             if (versions.turnFor(application) == TurnState::Held)
@@ -392,6 +434,11 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     if (counts.refused > 0 || heldWith) {
         const qint64 heldBack = late[LateState::HeldBack] + absent.held;
         entries.push_back(describeRefusal(application, refusingHost, counts, heldBack, suspected, absent.refusing));
+        entries.back().details[u"instances"] = instances;
+        if (counts.blaming() > suspected && counts.current > 0 && sparesCountingServices(application, absent))
+            entries.back().situation = StatusSituation::NotCounting;
+    } else if (openRefusal) {
+        entries.push_back(describeEarlierRefusal(path, *openRefusal));
         entries.back().details[u"instances"] = instances;
     }
     if (overdue == 0)
@@ -435,8 +482,7 @@ StatusEntry ResourceChecks::describeRefusal(const Record &application, const QBy
                                             qint64 absent)
 {
     using enum StatusSituation;
-    const RecordPointer record
-        = host.isEmpty() ? RecordPointer() : m_store.find(ResourcePath::restore(ResourceKind::Host, host));
+    const RecordPointer record = host.isEmpty() ? RecordPointer() : m_store.find(hostAt(host));
     const auto report = record ? HostReport::parse(*record, application.path()) : std::nullopt;
     const bool isOfWrite = report && report->refusal.cause == HostCause::Write;
     StatusEntry entry{
@@ -456,6 +502,67 @@ StatusEntry ResourceChecks::describeRefusal(const Record &application, const QBy
         entry.specify(SecondTrial, u"suspected");
     }
     return entry;
+}
+
+/// Updates the application's entry in m_openRefusals, and returns it.
+std::optional<ResourceChecks::OpenRefusal> ResourceChecks::trackRefusals(const Record &application,
+                                                                         const RolloutFacts &rollout)
+{
+    const ResourcePath path = application.path();
+    const InstanceIndex::Groups &groups = m_instances.groupsOf(path);
+    OpenRefusal open = m_openRefusals.take(path);
+    const auto takesTurns = [](const auto &group) { return group.first.turnState.has_value(); };
+    if (application.isTombstone() || std::ranges::none_of(groups, takesTurns))
+        return std::nullopt;
+    if (hasPassedIn(open.service, open.version, groups))
+        open = {};
+    for (const auto &[versions, hosts] : groups) {
+        const bool isOfCandidate
+            = versions.refused == rollout.startedAt || versions.refused > application.time.toMicroseconds();
+        if (versions.refused <= std::max(versions.used, open.version) || versions.isUnwritable || isOfCandidate)
+            continue;
+        const ResourcePath host = hostAt(*hosts.begin());
+        const QByteArray service = host.collection().text();
+        const RecordPointer record
+            = hasPassedIn(service, versions.refused, groups) ? RecordPointer() : m_store.find(host);
+        const auto report = record ? HostReport::parse(*record, path) : std::nullopt;
+        if (!report)
+            continue;
+        open = {versions.refused, open.since != 0 ? open.since : versions.refused, service,
+                detailsOfFailure(report->refusal)};
+        open.details[u"count"] = qint64(hosts.size());
+        if (versions.used != 0)
+            open.details[u"working_version"] = QString::fromLatin1(momentText(versions.used));
+    }
+    if (open.version == 0)
+        return std::nullopt;
+    m_openRefusals.insert(path, open);
+    return open;
+}
+
+StatusEntry ResourceChecks::describeEarlierRefusal(const ResourcePath &application, const OpenRefusal &refusal) const
+{
+    StatusEntry entry{StatusType::VersionRefused, application.text(), refusal.details, refusal.since,
+                      StatusSituation::EarlierRefused};
+    if (const PolicyPointer policy = m_store.policyOf(application))
+        entry.details[u"policy"] = QString::fromLatin1(policy->name);
+    return entry;
+}
+
+/// Returns whether no instance that counts under the policy's `services` refuses the version, or is held back from it.
+bool ResourceChecks::sparesCountingServices(const Record &application, const InstanceIndex::Absent &absent) const
+{
+    const ResourcePath path = application.path();
+    if (const PolicyPointer policy = m_store.policyOf(path); !policy || policy->services.isEmpty())
+        return false;
+    const CountingServices counting(m_store, path, CountingServices::Purpose::Rollouts);
+    const auto counts = [&counting](const QByteArray &host) { return counting.includesHost(hostAt(host)); };
+    return std::ranges::none_of(absent.hostsWithout, counts)
+        && std::ranges::none_of(m_instances.groupsOf(path), [&](const auto &group) {
+               const auto &[versions, hosts] = group;
+               return (versions.blames(application) || versions.lateState == LateState::HeldBack)
+                   && std::ranges::any_of(hosts, counts);
+           });
 }
 
 ResourceChecks::Entries ResourceChecks::checkKeptVersions(const ResourcePath &application) const

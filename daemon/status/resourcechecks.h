@@ -40,6 +40,15 @@ private:
         std::optional<StatusEntry> bypass{}; ///< Set if it is urgent.
     };
 
+    /// The last refusal under a restart budget after which no version has passed. An instance stops reporting it
+    /// when it tries the next version.
+    struct OpenRefusal {
+        qint64 version = 0;
+        qint64 since = 0; ///< The first version in this row of refusals
+        QByteArray service{}; ///< The path of the one in which it has happened
+        QJsonObject details{};
+    };
+
     void note(const ResourcePath &path, QSet<ResourcePath> &subjects);
     void noteInstance(const ResourcePath &host, QSet<ResourcePath> &subjects);
     void noteRollout(const ResourcePath &path);
@@ -55,6 +64,10 @@ private:
     [[nodiscard]] StatusEntry describeRefusal(const Record &application, const QByteArray &host,
                                               const InstanceCounts &counts, qint64 heldBack, qint64 suspected,
                                               qint64 absent);
+    [[nodiscard]] std::optional<OpenRefusal> trackRefusals(const Record &application, const RolloutFacts &rollout);
+    [[nodiscard]] StatusEntry describeEarlierRefusal(const ResourcePath &application, const OpenRefusal &refusal) const;
+    [[nodiscard]] bool sparesCountingServices(const Record &application, const InstanceIndex::Absent &absent) const;
+    [[nodiscard]] Entries checkMissingApplication(const ResourcePath &application);
     [[nodiscard]] Entries checkBypasses(const Record &application, const RolloutFacts &rollout);
     [[nodiscard]] bool isAcknowledged(qint64 moment, const ResourcePath &application) const;
     [[nodiscard]] bool isNews(qint64 moment, const ResourcePath &application);
@@ -80,6 +93,7 @@ private:
     QHash<ResourcePath, RolloutFacts> m_failedProposals; ///< By application.
     QHash<ResourcePath, InstanceIndex::FilePatchNames> m_filePatches; ///< Of files that are not JSON.
     QHash<ResourcePath, Lag> m_lags; ///< Of the applications with outdated instances.
+    QHash<ResourcePath, OpenRefusal> m_openRefusals; ///< By application.
     QHash<ResourcePath, qint64> m_nextChecks;
     std::set<std::pair<qint64, ResourcePath>> m_schedule; ///< The same, ordered by time.
 };

@@ -272,6 +272,8 @@ ServiceChecks::Entries ServiceChecks::checkStart(const ResourcePath &service, co
         return {};
     StatusEntry entry{
         StatusType::ServiceStarting, service.text(), {{u"instances"_s, qint64(starting.size())}}, servedUntil};
+    if (const PolicyPointer policy = m_store.policyOf(service); policy && policy->restartBudget)
+        entry.details[u"has_budget"] = true;
     describeAction(entry, starting);
     return {entry};
 }

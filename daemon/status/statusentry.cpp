@@ -56,6 +56,7 @@ constexpr std::array<const char *, instanceActionNames.size()> actionSentences{
 /// In these sentences, {usual} is the sentence of the entry's type, {path} the path, {name} its last segment, and any
 /// other word in braces a detail. {emergency} and {rollout} are the options that a protected application needs.
 /// {way_back} leads to a version that works, and {action_sentence} says what Nesoi has done to the instances.
+/// {prevention} names what a service lacks to stay up during a restart.
 struct StatusWording {
     std::variant<StatusType, StatusSituation> key;
     const char *summary;
@@ -175,7 +176,7 @@ constexpr auto statusTable = [] {
         {WebHookFailing, "The receiver does not accept its notifications.",
          "See nesoi get {path}/deliveries. Fix the receiver and send a test, or delete the web-hook."},
         {ServiceStarting, "No instance serves, because all are restarting or starting.{action_sentence}",
-         "Follow it with nesoi instances {path}. With a second instance and a restart budget, the service stays up."},
+         "Follow it with nesoi instances {path}.{prevention}"},
         {RolloutWaiting, "A change is waiting to start, with {approved} of {approvals} approvals.",
          "Review it with nesoi approve {path}, or end it with nesoi reject {path} --reason TEXT."},
         {RolloutRunning, "A rollout is in step {step} of {steps}.", "Follow it with nesoi rollout {path}."},
@@ -233,6 +234,14 @@ constexpr auto statusTable = [] {
         {HeldWriteFailing, heldSummary, writeAdvice},
         {HeldInSite, heldInSiteSummary, asUsual},
         {HeldInSiteWriteFailing, heldInSiteSummary, writeAdvice},
+        {EarlierRefused, "Instances have refused a recent version, and no later one has passed yet.",
+         "The current version is tried next. If writes keep failing, stop their source. {way_back}."},
+        {NotCounting, "{usual} None of them is in a service that counts under the policy.",
+         "See nesoi instances {path} --diff. Read the logs of these instances, and adapt their program or give them a "
+         "patch. An undo would also change the services that count."},
+        {NotStored, "The application does not exist, but live instances use it: {instances}.",
+         "If the nodes have lost their data, restore a backup or import an export. Otherwise store it with nesoi put "
+         "{path}/config FILE, or stop these instances."},
         {CatchingUp, asUsual,
          "They catch up in turns, after a rollout with waves or under a restart budget. If this lasts, see nesoi "
          "instances {path}, and read their logs."},
@@ -289,6 +298,16 @@ StatusWording wordingOf(std::variant<StatusType, StatusSituation> key)
     return row == statusTable.end() ? StatusWording{key, "", ""} : *row;
 }
 
+QString preventionOfRestartOutage(const QJsonObject &details)
+{
+    QStringList missing;
+    if (details[u"instances"].toInt() < 2)
+        missing << u"a second instance"_s;
+    if (!details.contains(u"has_budget"))
+        missing << u"a restart budget"_s;
+    return missing.isEmpty() ? QString() : u" With %1, the service stays up."_s.arg(missing.join(u" and "));
+}
+
 QString fillSentence(const char *sentence, const char *usual, const StatusEntry &entry)
 {
     QJsonObject values = entry.details;
@@ -303,6 +322,8 @@ QString fillSentence(const char *sentence, const char *usual, const StatusEntry 
         values[u"action_sentence"]
             = QString::fromLatin1(actionSentences.at(size_t(*action)))
                   .replace("%1"_L1, entry.details[u"action_application"].toString(u"an application"_s));
+    if (entry.type == StatusType::ServiceStarting)
+        values[u"prevention"] = preventionOfRestartOutage(entry.details);
     if (entry.details.contains(u"policy")) {
         values[u"emergency"] = u" --emergency --reason TEXT"_s;
         values[u"rollout"] = u" --rollout"_s;

@@ -362,7 +362,8 @@ bool PlanRun::updatePending()
             found[entry.path] = !m_client.ownToken() || m_client.isUser(entry.details[u"by"].toString())
                 ? Pending::OwnProposal
                 : Pending::Proposal;
-        else if (entry.type == StatusType::VersionRefused && m_plan.verdict.isEmpty())
+        else if (entry.type == StatusType::VersionRefused && entry.situation != StatusSituation::EarlierRefused
+                 && m_plan.verdict.isEmpty())
             working[entry.path] = entry.timeIn(u"working_version");
     }
     if (m_plan.request || report.phase == AttentionReport::Phase::Failed)

@@ -197,6 +197,43 @@ class PassingTime(InstanceTest):
         self.assertEqual(self.types_after(200), [])
         self.assertEqual(self.types_after(200), ["version-outdated"])
 
+    def test_refusals_are_listed_until_a_later_version_passes(self):
+        good, first = self.change(0), self.change(1)
+        stored = first
+        for number in range(2, 9):
+            refused = {MAIL: {"version": stored, "cause": "check", "detail": "It hangs."}}
+            stored = self.change(number)
+            self.serve("mail/m2", **turn(good, stored, "waiting"))
+            self.serve("mail/m1", **turn(good, stored, "waiting"), refused=refused)
+            self.assertEqual(self.types_after(30), ["version-refused"])
+            self.serve("mail/m1", **turn(stored, stored, "trying"))
+            self.assertEqual(self.types_after(30), ["version-refused"])
+        entry = self.entries()["version-refused"]
+        self.assertEqual((entry["situation"], entry["since"], entry["details"]["host"]),
+                         ("earlier-refused", first, "/srv/mail/m1"))
+        self.assertIn(f"nesoi undo /app/mail {short_name(good)}", entry["next_step"])
+        self.serve("mail/m1", using={MAIL: stored}, nesoi_turn={MAIL: {"version": stored, "state": "passed"}})
+        self.assertNotIn("version-refused", self.types_after(0))
+
+    def test_no_undo_is_advised_for_a_service_that_does_not_count(self):
+        old, new = self.change(0), self.change(1)
+        refusing = {"using": {MAIL: old}, "refused": {MAIL: {"version": new, "cause": "exit", "detail": "It exits."}}}
+        self.serve("mail/m1", using={MAIL: new})
+        self.node.put("/policies/mail", {"covers": MAIL, "services": ["/srv/mail"]})
+        self.serve("mail-test/t1", **refusing)
+        entry = self.entries()["version-refused"]
+        self.assertEqual(entry["situation"], "not-counting")
+        self.assertNotIn("nesoi undo", entry["next_step"])
+        self.serve("mail/m2", **refusing)
+        self.assertIn("nesoi undo", self.entries()["version-refused"]["next_step"])
+
+    def test_an_application_that_the_node_has_lost_is_listed(self):
+        self.serve("mail/m1", using={MAIL: self.node.put("/app/other", {"config": 0})["updated_at"]})
+        self.assertEqual((self.types_after(0), self.types_after(20)), ([], ["application-deleted"]))
+        self.assertEqual(self.entries()["application-deleted"]["situation"], "not-stored")
+        self.change(0)
+        self.assertEqual(self.types_after(0), [])
+
     def test_a_program_that_crashes_late_has_one_steady_entry(self):
         self.change(1)
         using = {MAIL: self.change(2)}
@@ -221,5 +258,9 @@ class PassingTime(InstanceTest):
         self.report("mail/m2", "starting", nesoi_start_timeout=600)
         self.assertEqual((self.types_after(2), self.types_after(10)), ([], ["service-starting"]))
         self.assertIn("No instance serves", self.run_status(1, "/srv/mail").stdout)
+        self.assertIn("With a second instance and a restart budget,", self.entries()["service-starting"]["next_step"])
+        self.node.put("/policies/budget", {"covers": "/srv/mail", "restart_budget": 1})
+        self.report("mail/m3", "starting", nesoi_start_timeout=600)
+        self.assertEqual(self.entries()["service-starting"]["next_step"], "Follow it with nesoi instances /srv/mail.")
         self.serve("mail/m2")
         self.assertEqual(self.types_after(0), [])
