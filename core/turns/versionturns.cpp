@@ -205,7 +205,10 @@ void VersionTurns::describe(const QueueMember *member, TurnPlace &place) const
         return;
 
     const ReportedVersions &versions = member->versions.at(m_application->path());
-    const Trials &trials = versions.turnFor(*m_application) >= TurnState::Suspected ? m_second : m_first;
+    // After an exit, a new process asks. It would take a hold of the second trials for one of its first trial.
+    const bool isSecond
+        = versions.turnFor(*m_application) >= TurnState::Suspected && !hasExited(member->instance.state);
+    const Trials &trials = isSecond ? m_second : m_first;
     const Waiter *waiter = waiterOf(*member);
     place.advice = doubtsOf(*member).adviceFor(member->instance, versions, member->doubt);
     place.scoutAdvice = m_scouts.adviceFor(*member, versions, *m_application, m_now);

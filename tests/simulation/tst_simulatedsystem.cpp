@@ -157,6 +157,20 @@ private Q_SLOTS:
         QCOMPARE(comparison.add({.seed = quint64(seed), .setup = Setup::Fallback}), std::vector<QByteArray>());
     }
 
+    void rareEpisodesDoNoHarmWithAllProtections_data()
+    {
+        QTest::addColumn<int>("seed");
+        QTest::newRow("an outage hits instances that start with a write") << 13949;
+        QTest::newRow("a worker ends during its turn") << 20720;
+    }
+
+    void rareEpisodesDoNoHarmWithAllProtections()
+    {
+        QFETCH(const int, seed);
+        PlainComparison comparison(PlainComparison::checksOf(Setup::All));
+        QCOMPARE(comparison.add({.seed = quint64(seed), .setup = Setup::All}), std::vector<QByteArray>());
+    }
+
     void plainFilesPassAllChecks()
     {
         PlainComparison comparison(PlainComparison::checksOf(Setup::Plain));

@@ -145,7 +145,7 @@ bool BudgetChecker::isAway(const Machine &machine) const
     const VirtualTime noticingTime = reportTime + (machine.isTerminating ? 0 : m_world.script.ttl);
     const VirtualTime timeToStart = m_world.script.restartTime(m_world.script.startTime);
     return (m_interruptedAt.contains(machine.number) || absence > noticingTime)
-        && absence < (machine.runsSince ? timeToStart : std::min(timeToStart, minute));
+        && absence < (machine.runsSince ? timeToStart : std::min(timeToStart, minute - m_world.script.ttl));
 }
 
 /// An instance that has just served uses the budget until it is back, whatever has stopped it.
