@@ -285,8 +285,10 @@ bool Controller::needsLastResort(const HostCause &cause) const
     // With a health check, the next start shows whether an exit was more than a crash.
     const bool isDown = cause == HostCause::Check || (cause == HostCause::Exit && !m_options.hasHealthCheck);
     const auto isUndecided = [](const Ledger &ledger) { return ledger.isReturning() || ledger.restored(); };
+    // If another instance serves with it, that need not wait for the result of another application.
+    const Ledger *scouted = m_scout && m_scout->advice() == DoubtAdvice::Follow ? scoutedLedger() : nullptr;
     return isDown && std::ranges::any_of(m_ledgers, &Ledger::withholdsStored)
-        && std::ranges::none_of(m_ledgers, isUndecided);
+        && (std::ranges::none_of(m_ledgers, isUndecided) || (scouted && scouted->withholdsStored()));
 }
 
 /// Call it only if no version is to blame, or two applications would bring each other's refused version back.

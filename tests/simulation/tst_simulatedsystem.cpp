@@ -171,6 +171,11 @@ private Q_SLOTS:
         QCOMPARE(comparison.add({.seed = quint64(seed), .setup = Setup::All}), std::vector<QByteArray>());
     }
 
+    void aDoubtAboutOneApplicationDoesNotHoldTheRepairOfAnother()
+    {
+        QCOMPARE(violationOf({.seed = 117002209, .setup = Setup::All}, Check::Arrival), QByteArray());
+    }
+
     void plainFilesPassAllChecks()
     {
         PlainComparison comparison(PlainComparison::checksOf(Setup::Plain));

@@ -181,7 +181,8 @@ void BudgetChecker::checkMaster(const Machine &machine, const Machine::Configs &
 bool BudgetChecker::hasReplica(std::optional<size_t> site, bool mayBeAway) const
 {
     return std::ranges::any_of(m_world.machines, [&](const Machine &one) {
-        return !one.isMaster && one.site == site.value_or(one.site) && (isServing(one) || (mayBeAway && isAway(one)));
+        return !one.isMaster && one.site == site.value_or(one.site)
+            && (mayBeAway ? isServing(one) || isAway(one) : isServing(one) && one.heardSince);
     });
 }
 
