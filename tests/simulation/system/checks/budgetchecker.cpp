@@ -138,14 +138,16 @@ bool BudgetChecker::isServing(const Machine &machine) const
 bool BudgetChecker::isAway(const Machine &machine) const
 {
     const auto served = m_servedAt.find(machine.number);
-    if (served == m_servedAt.end() || isServing(machine) || machine.isRetired || m_world.now() < machine.inServiceFrom
+    const bool isDisabled = m_world.now() < machine.inServiceFrom;
+    if (served == m_servedAt.end() || (isServing(machine) && !isDisabled) || machine.isRetired
         || m_crashes.count(machine.number) >= crashesInLoop)
         return false;
     const VirtualTime absence = m_world.now() - served->second;
     const VirtualTime noticingTime = reportTime + (machine.isTerminating ? 0 : m_world.script.ttl);
     const VirtualTime timeToStart = m_world.script.restartTime(m_world.script.startTime);
     return (m_interruptedAt.contains(machine.number) || absence > noticingTime)
-        && absence < (machine.runsSince ? timeToStart : std::min(timeToStart, minute - m_world.script.ttl));
+        && absence
+        < (machine.runsSince && !isDisabled ? timeToStart : std::min(timeToStart, minute - m_world.script.ttl));
 }
 
 /// An instance that has just served uses the budget until it is back, whatever has stopped it.
@@ -221,7 +223,10 @@ void BudgetChecker::tick(Registry &registry)
         if (!isServing(machine) || !machine.heardSince) {
             m_busyAt = std::max(m_busyAt, m_world.now() + (m_inTurn.contains(machine.number) ? 0 : pauseAfterStop));
         } else {
-            m_servedAt[machine.number] = m_world.now();
+            if (m_world.now() >= machine.inServiceFrom)
+                m_servedAt[machine.number] = m_world.now();
+            else
+                m_busyAt = std::max(m_busyAt, m_world.now() + pauseAfterStop);
             for (const size_t config : machine.configs)
                 m_served[config][machine.number] = m_world.now();
             for (const size_t config : stored) {

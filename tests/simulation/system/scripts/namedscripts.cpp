@@ -184,7 +184,16 @@ Script failingUndo()
     return asEpisode(script, "undo");
 }
 
-constexpr std::array<NamedScript, 16> scripts{{
+Script disabledForDeploy()
+{
+    Script script = service(2, 3 * second);
+    store(script, eventTime);
+    script.events.push_back({eventTime + second, Maintenance, {1}, 30 * second});
+    script.events.push_back({eventTime + 2 * second, Stop, {1}, 20 * second});
+    return asEpisode(script, "good write");
+}
+
+constexpr std::array<NamedScript, 17> scripts{{
     {"repair-by-rollout", Setup::Budget, Check::Cost, repairByRollout},
     {"slow-start", Setup::Fallback, Check::Cost, slowStart},
     {"grown-start", Setup::Fallback, Check::Cost, grownStart},
@@ -201,6 +210,7 @@ constexpr std::array<NamedScript, 16> scripts{{
     {"outage-during-hold", Setup::Budget, Check::Hold, outageDuringHold},
     {"last-in-service", Setup::Budget, Check::Master, lastInService},
     {"failing-undo", Setup::Budget, Check::Undo, failingUndo},
+    {"disabled-for-deploy", Setup::Budget, Check::Gate, disabledForDeploy},
 }};
 
 } // namespace
