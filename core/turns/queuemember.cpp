@@ -52,6 +52,10 @@ void QueueMember::read(const Store &store, const Instance &latest, qint64 now)
     servedAt = last ? last->updatedAt().toMicroseconds() : 0;
     if (instance.state == InstanceState::Unhealthy) // Its host may have been deleted long after it has expired.
         servedAt = std::min(servedAt, instance.since);
+    if (const RecordPointer maintenance = store.maintenanceOf(instance.path)) // A deploy may begin with that.
+        leftAt = std::min(servedAt, maintenance->changedAt.toMicroseconds());
+    else
+        leftAt = servedAt;
     if (changedAt != instance.attributes().changedAt)
         readAttributes(store, *this);
     if (hasExited(instance.state) || (!instance.isAlive() && !instance.report))
@@ -61,7 +65,8 @@ void QueueMember::read(const Store &store, const Instance &latest, qint64 now)
 void QueueMember::decideUse(bool isTrying, bool refuses, qint64 longestStart, qint64 now)
 {
     using enum BudgetUse;
-    if (instance.isAlive()) {
+    const bool hasJustLeft = now < leftAt + longestStart;
+    if (instance.isAlive() && (isTrying || !instance.isOutOfService || !hasJustLeft)) {
         const bool isSettling = now < downAt + (lastDownFor == Turn ? TurnBudget::settleTime : deployPause);
         use = isTrying ? Turn : isSettling ? lastDownFor : None;
         return;
@@ -69,9 +74,10 @@ void QueueMember::decideUse(bool isTrying, bool refuses, qint64 longestStart, qi
     // An instance that was removed for good must not block the others for the time of a slow start.
     const bool isGone
         = (hasExited(instance.state) || !instance.report) && now > instance.since + Rollout::defaultTimeout;
-    if ((isInterrupted || (mayHaveTurn && (isTrying || refuses))) && !hasExited(instance.state) && !isDownTooLong(now))
+    const bool isInTurn = !instance.isAlive() && (isInterrupted || (mayHaveTurn && (isTrying || refuses)));
+    if (isInTurn && !hasExited(instance.state) && !isDownTooLong(now))
         use = Turn;
-    else if (now < servedAt + longestStart && !isGone && !instance.crashLoopEnd && !instance.isOutOfService)
+    else if (hasJustLeft && !isGone && !instance.crashLoopEnd)
         use = Absence;
     else
         use = None;

@@ -19,7 +19,7 @@ namespace nesoi
 enum class BudgetUse : quint8 {
     None,
     Turn, ///< Nesoi interrupts it, or is about to.
-    Absence, ///< It has just served, and something else has stopped it.
+    Absence, ///< It has just served, and something else has stopped or disabled it.
 };
 
 /// An instance in the queue of its service. Times are the cluster's, in microseconds since 1970.
@@ -27,6 +27,7 @@ struct QueueMember {
     Instance instance;
     qint64 seenAt = 0;
     qint64 servedAt = 0; ///< When its host was last known to be alive
+    qint64 leftAt = 0; ///< The same, or when it was taken out of service if that was earlier
     qint64 startTimeout = Rollout::defaultTimeout;
     bool isMaster = false; ///< When it last had a host
 
