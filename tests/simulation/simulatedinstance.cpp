@@ -23,6 +23,9 @@ namespace
 using Flaw = SimulatedConfig::Flaw;
 
 constexpr VirtualTime instanceTick = 200 * millisecond;
+constexpr VirtualTime maxStartTime = 2 * second;
+/// Only the next health check shows that a start is over.
+constexpr VirtualTime maxMeasuredStart = maxStartTime + second + 2 * instanceTick;
 
 /// Returns an attribute of a host that has a value for the application.
 QByteArray attributeOfShop(const char *name, const QByteArray &value)
@@ -225,7 +228,7 @@ void SimulatedInstance::askForPlace()
     if (!m_node || now() < m_process.asksAt || ledger().awaitedVersion().empty())
         return;
     if (const std::optional<TurnPlace> place = m_sites->placeOf(*m_node, m_host))
-        ledger().observePlace(*place, controller().isHealthy(), ruleTime());
+        controller().observePlace(ledger(), *place, ruleTime());
     m_process.asksAt = now() + ledger().turn().pause().count() * second;
 }
 
@@ -316,7 +319,8 @@ void SimulatedInstance::restartProgram()
 {
     const Flaw flaw = flawOf(m_process.running);
     m_process.flaw = flaw;
-    m_process.readyAt = now() + m_random.between(300 * millisecond, 2 * second);
+    m_process.readyAt = now() + m_random.between(300 * millisecond, maxStartTime);
+    m_process.mayStartUntil = now() + maxMeasuredStart;
     if (flaw == Flaw::Stall)
         m_process.failsAt = now();
     else if (flaw != Flaw::None)
@@ -361,8 +365,10 @@ void SimulatedInstance::check()
         return;
     const client::Controller::Duration pause = std::min<client::Controller::Duration>(
         controller().checked(isHealthy(), ruleTime()), SimulatedRunner::ttl / 3);
-    if (isHealthy())
+    if (isHealthy()) {
+        m_process.mayStartUntil = 0;
         sendHeartbeat();
+    }
     if (m_reporter.isServing() && m_node)
         m_nextCheck = now() + pause / std::chrono::microseconds(1);
 }
@@ -371,8 +377,12 @@ void SimulatedInstance::check()
 void SimulatedInstance::stop()
 {
     trace("is stopped with", m_process.running.config);
-    if (m_process.running.isCandidate && m_process.running.version != m_stored.version && !isHealthy())
-        noteFailure("check");
+    if (m_process.running.isCandidate && m_process.running.version != m_stored.version && !isHealthy()) {
+        if (now() < m_process.mayStartUntil) // It is a failure only if the last start was quicker.
+            m_checker.failed(m_host, m_process.running.config, "check", false);
+        else
+            noteFailure("check");
+    }
     controller().checked(isHealthy(), ruleTime()); // It knows as much as a liveness probe.
     controller().stoppedFromOutside(ruleTime());
     controller().stop(ruleTime());

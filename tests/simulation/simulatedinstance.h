@@ -77,6 +77,7 @@ private:
         std::optional<LateState> lateState{}; ///< The same.
         QByteArray report{}; ///< The last one that was sent.
         VirtualTime readyAt = 0;
+        VirtualTime mayStartUntil = 0; ///< Until then, the instance may take a failing check for a usual start.
         SimulatedConfig::Flaw flaw = SimulatedConfig::Flaw::None;
         VirtualTime failsAt = 0; ///< Only valid with a flaw.
     };
