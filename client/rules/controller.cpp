@@ -277,6 +277,8 @@ void Controller::writeFailed(const Plan &plan, Time now)
 {
     if (plan.versions == wantedVersions()) // Otherwise a candidate is refused, and the good version is due at once.
         m_writeAt = now + writeRetryPause;
+    if (m_hostsTurn && !m_hostsTurn->waitsSince().empty()) // The budget may be in use when the write succeeds.
+        m_hostsTurn.reset();
     if (isRunning() && m_options.notice == Notice::None) // The program may watch the other files.
         loaded(now);
 }

@@ -133,6 +133,13 @@ Script newHosts()
     return asEpisode(script, "new hosts");
 }
 
+Script hostsOnFullDisks()
+{
+    Script script = newHosts();
+    script.events.push_back({eventTime + second, FillDisk, {0, 1, 2, 3}, 5 * minute});
+    return script;
+}
+
 Script frequentWrites()
 {
     Script script = service(6, 3 * second);
@@ -193,7 +200,7 @@ Script disabledForDeploy()
     return asEpisode(script, "good write");
 }
 
-constexpr std::array<NamedScript, 17> scripts{{
+constexpr std::array<NamedScript, 18> scripts{{
     {"repair-by-rollout", Setup::Budget, Check::Cost, repairByRollout},
     {"slow-start", Setup::Fallback, Check::Cost, slowStart},
     {"grown-start", Setup::Fallback, Check::Cost, grownStart},
@@ -211,6 +218,7 @@ constexpr std::array<NamedScript, 17> scripts{{
     {"last-in-service", Setup::Budget, Check::Master, lastInService},
     {"failing-undo", Setup::Budget, Check::Undo, failingUndo},
     {"disabled-for-deploy", Setup::Budget, Check::Gate, disabledForDeploy},
+    {"hosts-on-full-disks", Setup::Budget, Check::Gate, hostsOnFullDisks},
 }};
 
 } // namespace
