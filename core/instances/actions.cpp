@@ -79,7 +79,7 @@ const char *purposeOf(InstanceAction cause)
 }
 
 /// Returns null if the instance is done with the turns for an application.
-const char *sentenceOfTurn(const ReportedVersions &versions)
+const char *sentenceOfTurn(const Instance &instance, const ReportedVersions &versions)
 {
     constexpr std::array<const char *, turnStateNames.size()> turns{
         "A change of %1 waits for its turn.",
@@ -96,6 +96,9 @@ const char *sentenceOfTurn(const ReportedVersions &versions)
         "It catches up with a rollout of %1."};
     if (versions.turnState == TurnState::Held && versions.used == versions.turnVersion)
         return "It tries a change of %1 that is held back from the others.";
+    if (versions.turnState == TurnState::Retrying && versions.used < versions.turnVersion
+        && doubtOf(instance) == DoubtState::Comparing)
+        return "It has fallen back from a change of %1 during its second trial.";
     if (versions.turnState)
         return turns.at(size_t(*versions.turnState));
     return versions.lateState ? late.at(size_t(*versions.lateState)) : nullptr;
@@ -174,7 +177,7 @@ QString explainInstance(const Store &store, const Instance &instance, const Repo
     for (const auto &[path, versions] : reported) {
         const bool isTrying = versions.lateState == LateState::Trying && versions.turnState != TurnState::Retrying;
         const bool isExplained = isTrying && last && last->application == path;
-        if (const char *sentence = sentenceOfTurn(versions);
+        if (const char *sentence = sentenceOfTurn(instance, versions);
             sentence && !isExplained && sentences.size() < maxActionSentences)
             add(QString::fromLatin1(sentence), path);
         if (sentences.size() < maxActionSentences && mayName(path) && waitsBehindTrial(store.find(path), versions))

@@ -162,6 +162,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("seed");
         QTest::newRow("an outage hits instances that start with a write") << 13949;
         QTest::newRow("a worker ends during its turn") << 20720;
+        QTest::newRow("a second trial falls back while another application is in doubt") << 117002209;
     }
 
     void rareEpisodesDoNoHarmWithAllProtections()
@@ -169,11 +170,6 @@ private Q_SLOTS:
         QFETCH(const int, seed);
         PlainComparison comparison(PlainComparison::checksOf(Setup::All));
         QCOMPARE(comparison.add({.seed = quint64(seed), .setup = Setup::All}), std::vector<QByteArray>());
-    }
-
-    void aDoubtAboutOneApplicationDoesNotHoldTheRepairOfAnother()
-    {
-        QCOMPARE(violationOf({.seed = 117002209, .setup = Setup::All}, Check::Arrival), QByteArray());
     }
 
     void plainFilesPassAllChecks()
