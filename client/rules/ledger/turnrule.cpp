@@ -75,7 +75,7 @@ bool TurnRule::shareTurn(bool hasJustBegun)
 
 bool TurnRule::skipQueue(bool evenIfHeld)
 {
-    const bool skips = m_reason == TurnReason::Budget
+    const bool skips = m_reason >= TurnReason::Budget
         ? m_state == LateState::Waiting || evenIfHeld
         : m_reason == TurnReason::Waves && m_state == LateState::HeldBack && evenIfHeld;
     if (skips)
