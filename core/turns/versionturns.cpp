@@ -213,7 +213,7 @@ void VersionTurns::describe(const QueueMember *member, TurnPlace &place) const
     place.advice = doubtsOf(*member).adviceFor(member->instance, versions, member->doubt);
     place.scoutAdvice = m_scouts.adviceFor(*member, versions, *m_application, m_now);
     place.isHeld = trials.isHeld;
-    place.isUntried = waiter ? waiter->needsCanary : !trials.hasPassed;
+    place.isUntried = waiter ? waiter->needsCanary : !trials.hasPassed && (!m_isUndo || isSecond);
     place.isSecondCanary = place.isUntried && m_refusals > 0;
     place.mayStartWithIt
         = m_order == TurnOrder::LongestWait && member->host() == m_stoppedCanary && !m_isStartingWithIt;
