@@ -96,9 +96,9 @@ const char *sentenceOfTurn(const Instance &instance, const ReportedVersions &ver
         "It catches up with a rollout of %1."};
     if (versions.turnState == TurnState::Held && versions.used == versions.turnVersion)
         return "It tries a change of %1 that is held back from the others.";
-    if (versions.turnState == TurnState::Retrying && versions.used < versions.turnVersion
+    if (versions.lateState == LateState::Trying && versions.used < versions.turnVersion
         && doubtOf(instance) == DoubtState::Comparing)
-        return "It has fallen back from a change of %1 during its second trial.";
+        return "It has fallen back from a change of %1 during its trial.";
     if (versions.turnState)
         return turns.at(size_t(*versions.turnState));
     return versions.lateState ? late.at(size_t(*versions.lateState)) : nullptr;
