@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <cstdlib>
 
 namespace nesoi
@@ -128,7 +129,7 @@ Latecomers::Queue Latecomers::beginQueue(const Record &application) const
     return queue;
 }
 
-void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint64 now) const
+void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint64 now)
 {
     const ResourcePath path = application->path();
     const RecordPointer &rollout = queue.rollout;
@@ -152,7 +153,8 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
                                                   .hasRefused = instance.versions.blames(*application),
                                                   .cannotWrite = instance.versions.cannotWrite(*application),
                                                   .seenAt = instance.host ? now : instance.since,
-                                                  .timeout = queue.timeoutOf(instance)});
+                                                  .timeout = queue.timeoutOf(instance),
+                                                  .rankInService = m_services.rankOf(instance.path, now)});
         }
     }
     std::erase_if(queue.members, [&](const auto &entry) {
@@ -161,7 +163,10 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
     for (auto &[name, group] : queue.groups)
         group = {};
     queue.strangers.clear();
-    for (Member *member : inQueueOrder(queue.members, now))
+    // An instance must be next in its site and in its service. In different orders, each would wait for another.
+    std::vector<Member *> members = inQueueOrder(queue.members, now);
+    std::ranges::stable_sort(members, {}, [](const Member *one) { return one->rankInService.value_or(SIZE_MAX); });
+    for (Member *member : members)
         count(queue, *member);
 }
 

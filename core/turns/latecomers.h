@@ -52,6 +52,7 @@ private:
         bool cannotWrite = false; ///< It has failed to write that version.
         qint64 seenAt = 0;
         std::chrono::milliseconds timeout{}; ///< Queue::timeoutOf()
+        std::optional<size_t> rankInService{};
         std::optional<size_t> waitersAhead{};
     };
 
@@ -72,7 +73,7 @@ private:
     };
 
     [[nodiscard]] Queue beginQueue(const Record &application) const;
-    void readHosts(Queue &queue, const RecordPointer &application, qint64 now) const;
+    void readHosts(Queue &queue, const RecordPointer &application, qint64 now);
     static void count(Queue &queue, Member &member);
 
     const Store &m_store;

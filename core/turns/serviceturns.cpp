@@ -108,6 +108,15 @@ std::optional<TurnPlace> ServiceTurns::placeForHosts(const ResourcePath &host, q
     return place;
 }
 
+std::optional<size_t> ServiceTurns::rankOf(const ResourcePath &host, qint64 now)
+{
+    if (m_order == TurnOrder::Names || !restartBudgetOf(m_store, host.collection()))
+        return std::nullopt;
+    const Queue &queue = queueOf(host.collection(), now);
+    const auto entry = queue.members.find(host.text());
+    return entry == queue.members.end() ? std::nullopt : entry->second.waitersAhead;
+}
+
 ServiceTurns::Activity ServiceTurns::activityOf(const ResourcePath &service, qint64 now)
 {
     return queueOf(service, now).activity;

@@ -38,6 +38,8 @@ public:
     /// Returns the place of a restart for new hosts in a template, or nothing if it needs no turn. Its version is the
     /// present time, which the instance reports as the beginning of its wait.
     [[nodiscard]] std::optional<TurnPlace> placeForHosts(const ResourcePath &host, qint64 now);
+    /// Returns how many go before a host that waits only for the budget. Returns nothing in the order of names.
+    [[nodiscard]] std::optional<size_t> rankOf(const ResourcePath &host, qint64 now);
     [[nodiscard]] Activity activityOf(const ResourcePath &service, qint64 now);
 
 private:

@@ -165,6 +165,7 @@ private Q_SLOTS:
         QTest::newRow("a second trial falls back while another application is in doubt") << 117002209;
         QTest::newRow("a first trial falls back with another application") << 117604703;
         QTest::newRow("a full disk stops a second trial, and then the database moves") << 117602720;
+        QTest::newRow("a new master and new replicas have missed a rollout with waves") << 117702343;
         QTest::newRow("a failing instance is the first to get an undo") << 117604589;
     }
 

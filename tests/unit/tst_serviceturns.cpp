@@ -3,6 +3,7 @@
 
 #include "rolloutnode.h"
 #include "store/recordfields.h"
+#include "turns/latecomers.h"
 #include "turns/serviceturns.h"
 
 #include <QTest>
@@ -189,6 +190,20 @@ private Q_SLOTS:
         QCOMPARE(service.next(), "bc");
         service.turns.setOrder(TurnOrder::Names);
         QCOMPARE(service.next(), "ab");
+    }
+
+    void latecomersOfASiteGoInTheOrderOfTheService()
+    {
+        Service service(withRecordField({}, RecordTag::Waves, "site-* 1 60000 3000"));
+        const QByteArray late = service.turn("waiting") + ", 'nesoi_late': {'/app/shop': 'waiting'}";
+        service.heartbeat("a", service.before, late + ", 'master': true");
+        service.heartbeat("b", service.before, late);
+        Latecomers latecomers(service.store, service.isAlive());
+        const auto batchesAhead = [&](const QByteArray &host) {
+            return latecomers.placeInService(shop, pathOf("/srv/web/" + host), service.now())->batchesAhead;
+        };
+        QCOMPARE(batchesAhead("b"), 0U);
+        QVERIFY(batchesAhead("a") > 0U);
     }
 
     void anUndoNeedsNoCanaryButTwoRefusalsHoldIt()
