@@ -33,9 +33,15 @@ QByteArray row(const QByteArray &name, std::span<const qint64> numbers)
 /// Returns how many starts it takes until all instances have had their turn after a canary.
 double startsForTurns(const Script &script, const Script::Episode &episode)
 {
-    const double canaryTime = (TurnPlace::gatheringTime + TurnPlace::canaryBake).count() * second;
+    const VirtualTime canaryTime = (TurnPlace::gatheringTime + TurnPlace::canaryBake).count() * second;
+    VirtualTime absences = 0; // An instance that is removed for good uses the budget for a minute.
+    for (const Script::Event &event : script.events) {
+        const bool removes = event.action == Script::Action::ScaleOut || event.action == Script::Action::ScaleIn;
+        if (removes && event.time >= episode.begin && event.time < episode.end)
+            absences += std::ssize(event.targets) * minute;
+    }
     return std::ceil(double(script.instances) / double(script.batchSize()))
-        + canaryTime / double(script.restartTime(episode.startTime));
+        + double(canaryTime + absences) / double(script.restartTime(episode.startTime));
 }
 
 /// Returns null if an episode that has cost more than the allowed starts has no excuse.

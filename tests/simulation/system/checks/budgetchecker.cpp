@@ -63,7 +63,9 @@ void BudgetChecker::started(const Machine &machine)
 void BudgetChecker::checkScouts(const Machine &machine, Script::Application application)
 {
     const size_t config = machine.configs[application];
-    if (m_refusedBy[config].size() < 2 || !m_served[config].empty() || m_emergencies.contains(config)
+    const auto refusals
+        = std::ranges::count_if(m_refusedBy[config], [this](size_t one) { return !m_world.machines[one].isRetired; });
+    if (refusals < 2 || !m_served[config].empty() || m_emergencies.contains(config)
         || m_world.script.configs[config].flaw == Script::Flaw::None || m_world.now() < m_partitionEnd)
         return;
     if (m_world.script.probeTime != 0)
@@ -237,8 +239,9 @@ void BudgetChecker::tick(Registry &registry)
         }
         if (machine.runsSince.value_or(farAhead) < m_world.now() - maxWait)
             m_crashes.erase(machine.number);
+        const bool isInFailingTrial = m_inTurn.contains(machine.number) && !m_world.wouldWork(machine, machine.configs);
         if (!m_world.wouldWork(machine, stored) || m_world.now() < std::max(machine.diskFullUntil, m_partitionEnd)
-            || machine.isTerminating)
+            || machine.isTerminating || isInFailingTrial)
             m_obstructedAt = std::max(m_obstructedAt, m_world.now());
         checkLag(machine, stored);
         checkReturn(machine);
@@ -302,8 +305,12 @@ void BudgetChecker::checkUndo()
     const bool isRemembered = std::ranges::any_of(m_undoWitnesses, [this](const auto &witness) {
         return m_world.machines[witness.first].runsSince.value_or(farAhead) < witness.second;
     });
+    const auto masters
+        = std::ranges::count_if(m_world.machines, [](const Machine &one) { return one.isMaster && !one.isRetired; });
     for (const Machine &machine : m_world.machines) {
-        if (isRemembered && !machine.isRetired && machine.configs[m_undo->application] != m_undo->config)
+        const bool awaitsOtherMaster = machine.isMaster && masters > 1 && !hasReplica(std::nullopt, false);
+        if (isRemembered && !machine.isRetired && !awaitsOtherMaster
+            && machine.configs[m_undo->application] != m_undo->config)
             violated(Check::Undo, machine, "waits for an undo, although all instances serve");
     }
     count(Check::Undo,
