@@ -193,6 +193,7 @@ Controller::Action Controller::planChange(Files renderings, Duration splay, Time
     announce();
     if (m_options.notice != Notice::None)
         m_changedAt = now;
+    m_longestRun = std::max<Duration>(m_longestRun, now - m_startedAt);
     return Action::Announce;
 }
 

@@ -214,6 +214,7 @@ private:
     Check m_firstCheck = Check::None;
     Check m_lastCheck = Check::None;
     std::chrono::seconds m_lastRun{}; ///< See Ledger::Habits.
+    Duration m_longestRun = std::chrono::seconds(1); ///< How long the program has run before a change, at most
     bool m_hasHistory = false; ///< An earlier run has left versions. Compat(0.5.0): It has left no start time.
     Time m_startedAt;
     Time m_skippedAt; ///< See skipQueues().

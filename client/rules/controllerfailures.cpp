@@ -210,8 +210,11 @@ Controller::Exit Controller::classifyExit(const RefusedVersion &failure, Time no
         return Exit::Unclear;
     if (failure.exitCode != 0 || (m_options.hasHealthCheck && m_trial.isStarting()))
         return Exit::Failure;
-    if (m_changedAt && now < *m_changedAt + reactionTime)
-        return mayHaveFinished(now) ? Exit::Unclear : Exit::Failure;
+    if (m_changedAt && now < *m_changedAt + reactionTime) {
+        // The change may have interrupted the very first run of a job.
+        const bool isLongestRun = !m_options.hasHealthCheck && m_lastRun == 0s && now > *m_changedAt + m_longestRun;
+        return mayHaveFinished(now) || isLongestRun ? Exit::Unclear : Exit::Failure;
+    }
     return m_lastCheck == Check::Failed ? Exit::Unclear : Exit::Success;
 }
 

@@ -394,6 +394,18 @@ private Q_SLOTS:
         }
     }
 
+    void theFirstRunOfAJobIsNotRepeatedIfAChangeHasInterruptedIt()
+    {
+        for (const seconds runBeforeChange : {5s, 60s}) {
+            Program program(0s, restartedJob);
+            program.pass(runBeforeChange);
+            program.store("v2");
+            program.pass(7s);
+            QCOMPARE(program.exit(0), runBeforeChange > 7s);
+            QCOMPARE(program.run->refused(), runBeforeChange > 7s ? "v2 exit" : "none");
+        }
+    }
+
     void aJobSaysNothingAboutAVersionThatArrivesWhileItRuns()
     {
         for (const int code : {0, 1}) {

@@ -167,6 +167,7 @@ private Q_SLOTS:
         QTest::newRow("a full disk stops a second trial, and then the database moves") << 117602720;
         QTest::newRow("a new master and new replicas have missed a rollout with waves") << 117702343;
         QTest::newRow("a failing instance is the first to get an undo") << 117604589;
+        QTest::newRow("writes interrupt the first run of a job") << 117800473;
     }
 
     void rareEpisodesDoNoHarmWithAllProtections()
