@@ -70,8 +70,12 @@ void commitMemoryOnDemand()
 
 } // namespace
 
-qint64 MemoryWatch::UnusableAddresses::update(qint64 mapped, qint64 peak, qint64 threads)
+qint64 MemoryWatch::UnusableAddresses::update(qint64 mapped, qint64 peak, qint64 threads, const MemoryUse &last)
 {
+    // Near the limit, growth must not count twice, or a few reads would use up the room for instances and rollbacks.
+    if (last.isHigh())
+        lastPeak = peak;
+    const qint64 before = bytes;
     const qint64 measured = std::clamp<qint64>(mapped - peak, 0, threads * forEachThread);
     // A new segment looks unusable until it fills. If it counted at once, the node would skip steps of its refusal.
     const qint64 rise = std::max<qint64>(std::min(measured - bytes, peak - lastPeak), 0);
@@ -79,7 +83,8 @@ qint64 MemoryWatch::UnusableAddresses::update(qint64 mapped, qint64 peak, qint64
     bytes = std::clamp(bytes + rise, std::min(withNewThreads, measured - forEachThread), measured + forEachThread);
     maxThreads = std::max(maxThreads, threads);
     lastPeak = std::max(lastPeak, peak);
-    constexpr qint64 forLaterThreads = 28 << 20; // Pools start them only when they need them.
+    if (last.isFull()) // Nor must a thread that starts now count both in `bytes` and in the reserve for it.
+        forLaterThreads = std::clamp<qint64>(forLaterThreads - (bytes - before), 0, maxForLaterThreads);
     return bytes + forLaterThreads;
 }
 
@@ -123,11 +128,9 @@ MemoryUse MemoryWatch::measure()
     const qint64 used = status.bytes("RssAnon:"); // The kernel can drop the pages of files, so they do not count.
     const qint64 peak = used + status.bytes("VmHWM:") - status.bytes("VmRSS:");
     const qint64 threads = status.number("Threads:");
-    // Near the limit, growth must not count twice, or a few reads would use up the room for instances and rollbacks.
-    if (m_use.isHigh())
-        m_unusableData.lastPeak = m_unusableAll.lastPeak = peak;
-    const qint64 ofData = softLimitOf(RLIMIT_DATA) - m_unusableData.update(status.bytes("VmData:"), peak, threads);
-    const qint64 ofAll = softLimitOf(RLIMIT_AS) - m_unusableAll.update(status.bytes("VmSize:"), peak, threads);
+    const qint64 ofData
+        = softLimitOf(RLIMIT_DATA) - m_unusableData.update(status.bytes("VmData:"), peak, threads, m_use);
+    const qint64 ofAll = softLimitOf(RLIMIT_AS) - m_unusableAll.update(status.bytes("VmSize:"), peak, threads, m_use);
     qint64 limit = std::max({std::min(ofData, ofAll), used, qint64(1)});
     if (const qint64 usable = m_usable; used <= usable) // Otherwise the kernel does not apply it to this process.
         limit = std::min(limit, usable);

@@ -38,12 +38,15 @@ private:
     /// were resident once are not among them, because the allocator uses them again.
     struct UnusableAddresses {
         /// Returns the new estimate. mapped: all that the limit counts. peak: the most resident memory so far.
-        [[nodiscard]] qint64 update(qint64 mapped, qint64 peak, qint64 threads);
+        [[nodiscard]] qint64 update(qint64 mapped, qint64 peak, qint64 threads, const MemoryUse &last);
+
+        static constexpr qint64 maxForLaterThreads = 28 << 20;
 
         qint64 forEachThread; ///< The most for its stack and its heap segment. More is an arena for later use.
         qint64 bytes = 0;
         qint64 lastPeak = 0;
         qint64 maxThreads = 0;
+        qint64 forLaterThreads = maxForLaterThreads; ///< Pools start them only when they need them.
     };
 
     const Store &m_store;

@@ -69,13 +69,18 @@ void MemoryUse::update(qint64 nowUsed, qint64 nowLimit, qint64 stored)
 {
     used = nowUsed;
     limit = nowLimit;
-    if (!storedWithRoom || ratio() < fullMemory)
+    if (!storedWithRoom || !isFull())
         storedWithRoom = stored;
 }
 
 bool MemoryUse::isHigh() const
 {
     return ratio() > highMemory;
+}
+
+bool MemoryUse::isFull() const
+{
+    return ratio() >= fullMemory;
 }
 
 QByteArray describeLargestAccounts(const Store &store)

@@ -45,6 +45,7 @@ struct MemoryUse {
     void update(qint64 nowUsed, qint64 nowLimit, qint64 stored);
     [[nodiscard]] double ratio(qint64 growth = 0) const { return double(used + growth) / double(limit); }
     [[nodiscard]] bool isHigh() const; ///< Whether the operator should be warned.
+    [[nodiscard]] bool isFull() const; ///< Whether the node begins to refuse new data.
 };
 
 /// Returns a clause that names the accounts which use most of the storage.
