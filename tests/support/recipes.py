@@ -166,7 +166,7 @@ class RecipeTest(ClientTest):
         """Runs a program in the test's folder until the end of the test. Its output is in its attribute log."""
         log = self.folder / f"{Path(str(command[0])).name}-{len(self._logs)}.log"
         self._logs.append(log)
-        with log.open("wb") as output:
+        with log.open("ab") as output:  # Otherwise `cat` and another process can write at the same offset.
             process = subprocess.Popen(list(map(str, command)), stdin=subprocess.DEVNULL, stdout=output, stderr=output,
                                        cwd=self.folder, start_new_session=True,
                                        env=clean_environment({"HOME": str(self.folder), **(environment or {})}))
