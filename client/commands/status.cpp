@@ -46,6 +46,7 @@ void printStatusProblem(const StatusProblem &problem)
     else
         addDetail("  Host ", "host", "detail");
     addDetail("  Token ", "token", "issuer");
+    addDetail("  Resource ", "resource", "detail");
     for (const ConfigValue *other : std::span(problem.entries).subspan(1)) {
         const std::string &path = other->at("path").text;
         if (!repeatsProblem(*other, entry))

@@ -323,6 +323,11 @@ void HistoryService::findPins(const RunningPinsQuery &query, const std::function
     });
 }
 
+void HistoryService::findJumps(const std::function<void(VersionJumps &&)> &answer)
+{
+    m_access->post([this, answer] { scanForVersionJumps(*m_access, answer); });
+}
+
 void HistoryService::rebuild(const StateQuery &query, const std::function<void(Rebuilt &&)> &answer)
 {
     const Store::Size size = m_access->store.size();

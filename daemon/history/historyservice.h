@@ -6,6 +6,7 @@
 #include "history/runningpins.h"
 #include "history/stateprinter.h"
 #include "history/statesearch.h"
+#include "history/versionjump.h"
 #include "resource/problem.h"
 #include "result.h"
 #include "storage/historyreader.h"
@@ -82,6 +83,8 @@ public:
     /// Calls findRunningPins().
     using Pins = Result<SecretUses, Problem>;
     void findPins(const RunningPinsQuery &query, const std::function<void(Pins &&)> &answer);
+    /// Calls scanForVersionJumps().
+    void findJumps(const std::function<void(VersionJumps &&)> &answer);
 
     /// Begins to print a state of the past. Refuses this before any work if others need too much memory.
     using Rebuilt = Result<RebuiltState, Problem>;

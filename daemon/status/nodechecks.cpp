@@ -25,6 +25,7 @@ namespace
 constexpr qint64 maxUncomparedMs = 60'000;
 constexpr qint64 maxVoterChangeMs = 10'000;
 constexpr double maxClockErrorMs = 1000;
+constexpr qint64 maxTimestampLeadUs = 60'000'000;
 constexpr qint64 minSpareDiskBytes = qint64(256) * 1024 * 1024; ///< Beyond the room for a copy of the data file.
 constexpr qsizetype maxIssuerLength = 300; ///< The report to the leader has a limited size.
 constexpr double maxStorageRatio = 0.8;
@@ -81,20 +82,21 @@ QByteArray pathOfMember(NodeId id)
     return "/cluster/members/" + id.toHex();
 }
 
-std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now)
+std::vector<StatusEntry> MemberChecks::check(const ClusterView &view, qint64 now)
 {
+    noteLiveMembers(view);
     std::vector<StatusEntry> entries = checkVoters(view, now);
+    for (StatusEntry &entry : entries) {
+        if (view.isCutOff && entry.situation != StatusSituation::ChangeStuck)
+            entry.situation = StatusSituation::InMinority;
+    }
     std::set<QByteArray> releases;
     const bool canCompare = std::ranges::count(view.members, MemberState::Alive, &Member::state) > 1;
     for (const Member &member : view.members) {
-        if (member.state == MemberState::Dead)
-            entries.push_back(entryAbout(member, StatusType::NodeDead));
-        if (member.state == MemberState::Left)
-            entries.push_back(entryAbout(member, StatusType::NodeLeft));
-        if (!member.isLive() && view.voters.contains(member.id))
-            entries.back().specify(StatusSituation::Voter, u"voter");
-        if (!member.isLive())
+        if (!member.isLive()) {
+            entries.push_back(describeAbsence(member, view));
             continue;
+        }
         if (member.state == MemberState::Suspect)
             entries.push_back(entryAbout(member, StatusType::NodeSuspect));
         else if ((member.id == view.self && view.isBehind)
@@ -110,6 +112,40 @@ std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now)
         entries.push_back({StatusType::MixedReleases, "/cluster", {{u"releases"_s, QString::fromUtf8(list)}}});
     }
     return entries;
+}
+
+void MemberChecks::noteLiveMembers(const ClusterView &view)
+{
+    const quint64 edition = view.voters.lists().back().edition;
+    std::set<NodeId> informed;
+    for (const Member &member : view.members) {
+        if (member.isLive() || (edition == m_edition && m_informed.contains(member.id)))
+            informed.insert(informed.end(), member.id);
+    }
+    m_edition = edition;
+    m_informed = std::move(informed);
+}
+
+StatusEntry MemberChecks::describeAbsence(const Member &member, const ClusterView &view) const
+{
+    StatusEntry entry
+        = entryAbout(member, member.state == MemberState::Dead ? StatusType::NodeDead : StatusType::NodeLeft);
+    if (view.voters.contains(member.id))
+        entry.specify(StatusSituation::Voter, u"voter");
+    else if (view.voters.wasEverDeclared() && !m_informed.contains(member.id))
+        entry.situation = StatusSituation::MaybeFormerVoter;
+    if (view.isCutOff)
+        entry.situation = StatusSituation::InMinority;
+    return entry;
+}
+
+std::vector<StatusEntry> checkTimestamps(const RecordPointer &latest, qint64 now)
+{
+    if (!latest || latest->updatedAt().toMicroseconds() <= now + maxTimestampLeadUs)
+        return {};
+    const QJsonObject details{{u"until"_s, QString::fromLatin1(latest->updatedAt().toUpdatedAt())},
+                              {u"resource"_s, QString::fromLatin1(latest->pathText())}};
+    return {{StatusType::TimestampsAhead, "/cluster", details}};
 }
 
 std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &view, qint64 now)

@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <memory>
+#include <set>
 #include <vector>
 
 namespace nesoi
@@ -25,7 +26,7 @@ class Writer;
 struct OwnParts {
     const Store &store;
     const Writer &writer;
-    const HistoryService &history;
+    HistoryService &history;
     const TlsServer &tls;
     SecretKeyService &secretKeys;
     const BackupService *backups; ///< Null without --backup-dir.
@@ -37,8 +38,22 @@ struct OwnParts {
 
 // The limits of these checks are also in packaging/prometheus/nesoi.rules.yml. now: in microseconds since 1970.
 
-/// Returns what gossip shows about all nodes.
-[[nodiscard]] std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now);
+/// Finds what gossip shows about all nodes.
+class MemberChecks
+{
+public:
+    [[nodiscard]] std::vector<StatusEntry> check(const ClusterView &view, qint64 now);
+
+private:
+    void noteLiveMembers(const ClusterView &view);
+    [[nodiscard]] StatusEntry describeAbsence(const Member &member, const ClusterView &view) const;
+
+    quint64 m_edition = 0; ///< Of the latest list of voters
+    std::set<NodeId> m_informed; ///< The members that have been live with that list.
+};
+
+/// latest: the record with the latest timestamp, or null.
+[[nodiscard]] std::vector<StatusEntry> checkTimestamps(const RecordPointer &latest, qint64 now);
 
 /// Returns what only this node knows about itself.
 [[nodiscard]] std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &view, qint64 now);

@@ -332,7 +332,7 @@ ResourceChecks::Entries ResourceChecks::checkBypasses(const Record &application,
     const std::optional<Bypass> bypass = bypassOf(application);
     if (bypass == Bypass::Untested)
         add(StatusType::StoredUntested);
-    if (rollout.bypass && rollout.base == application.version() && !isAcknowledged(rollout.startedAt, path)
+    if (rollout.bypass && rollout.base == application.version() && !isAcknowledged(m_store, path, rollout.startedAt)
         && (rollout.endedAt == 0 || !hasCome(rollout.endedAt + recentForUs, path)))
         entries.push_back(*rollout.bypass);
     else if (isEmergency(application.fields()) || bypass == Bypass::RestartLimit)
@@ -340,17 +340,10 @@ ResourceChecks::Entries ResourceChecks::checkBypasses(const Record &application,
     return entries;
 }
 
-bool ResourceChecks::isAcknowledged(qint64 moment, const ResourcePath &application) const
-{
-    const RecordPointer record = m_store.find(application.part(ResourceKind::Acknowledgement));
-    return record && moment <= record->time.toMicroseconds()
-        && moment <= parseMoment(plainStringIn(record->body(), "until").toByteArray()).value_or(moment);
-}
-
 /// Returns whether something that has happened to an application is recent, and not acknowledged.
 bool ResourceChecks::isNews(qint64 moment, const ResourcePath &application)
 {
-    return !isAcknowledged(moment, application) && !hasCome(moment + recentForUs, application);
+    return !isAcknowledged(m_store, application, moment) && !hasCome(moment + recentForUs, application);
 }
 
 ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application, const RolloutFacts &rollout)

@@ -69,7 +69,6 @@ private:
     [[nodiscard]] bool sparesCountingServices(const Record &application, const InstanceIndex::Absent &absent) const;
     [[nodiscard]] Entries checkMissingApplication(const ResourcePath &application);
     [[nodiscard]] Entries checkBypasses(const Record &application, const RolloutFacts &rollout);
-    [[nodiscard]] bool isAcknowledged(qint64 moment, const ResourcePath &application) const;
     [[nodiscard]] bool isNews(qint64 moment, const ResourcePath &application);
     [[nodiscard]] Entries checkPolicy(const ResourcePath &path);
     [[nodiscard]] Entries checkKeptVersions(const ResourcePath &application) const;

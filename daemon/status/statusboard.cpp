@@ -29,6 +29,7 @@ StatusBoard::Row printStatusRow(StatusEntry entry)
     hide(u"application", {u"changed_at", u"by", u"reason", u"working_version", u"policy", u"deleted_at"});
     hide(u"action_application", {u"stored_version", u"policy"});
     hide(u"token", {u"issuer"});
+    hide(u"resource", {});
     return row;
 }
 
@@ -143,9 +144,11 @@ void StatusBoard::setUnhealthy(const QByteArray &service, const UnhealthyInstanc
     touch();
 }
 
-void StatusBoard::setGaps(const std::set<StatusGap> &gaps)
+void StatusBoard::setGaps(const std::set<StatusGap> &gaps, const QStringList &silentNodes)
 {
     const std::lock_guard lock(m_mutex);
+    if (std::exchange(m_state.silentNodes, silentNodes) != silentNodes)
+        touch();
     if (m_state.gaps == gaps)
         return;
     m_state.gaps = gaps;

@@ -7,6 +7,7 @@
 #include "store/record.h"
 
 #include <QHash>
+#include <QStringList>
 
 #include <atomic>
 #include <map>
@@ -70,6 +71,7 @@ public:
         /// The services that each application InstanceIndex::isUsedIn(). None of the sets is empty.
         std::map<QByteArray, std::set<QByteArray>> services;
         std::set<StatusGap> gaps{StatusGap::NotReady};
+        QStringList silentNodes; ///< Some addresses for StatusGap::NodeSilent.
     };
 
     /// Calls a function with the State, under the lock.
@@ -94,7 +96,7 @@ public:
     void setInstances(const QByteArray &application, const InstanceCounts &counts);
     void setUse(const QByteArray &application, const QByteArray &service, bool isUsed);
     void setUnhealthy(const QByteArray &service, const UnhealthyInstances &instances);
-    void setGaps(const std::set<StatusGap> &gaps);
+    void setGaps(const std::set<StatusGap> &gaps, const QStringList &silentNodes);
     void touchInstances(const ResourcePath &subject);
     void touchInstancesOfServices(const ResourcePath &application);
     void touch() const { ++m_revision; } ///< Makes waiting clients look again.

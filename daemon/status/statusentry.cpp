@@ -11,7 +11,9 @@
 #include "resource/resourcepath.h"
 #include "resource/statussituation.h"
 #include "rollout/records/recordmembers.h"
+#include "store/store.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QVariant>
 
@@ -56,7 +58,7 @@ constexpr std::array<const char *, instanceActionNames.size()> actionSentences{
 /// In these sentences, {usual} is the sentence of the entry's type, {path} the path, {name} its last segment, and any
 /// other word in braces a detail. {emergency} and {rollout} are the options that a protected application needs.
 /// {way_back} leads to a version that works, and {action_sentence} says what Nesoi has done to the instances.
-/// {prevention} names what a service lacks to stay up during a restart.
+/// {prevention} names what a service lacks to stay up during a restart, and {pairs} the ends of broken links.
 struct StatusWording {
     std::variant<StatusType, StatusSituation> key;
     const char *summary;
@@ -138,6 +140,8 @@ constexpr auto statusTable = [] {
         {BackupRestored, "The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.",
          "An administrator must repeat each revocation, rotation and destruction since {backup_at} UTC, and then run "
          "nesoi acknowledge /cluster."},
+        {LinkBroken, "Nodes are running, but cannot reach each other directly: {pairs}.",
+         "Check the network and the firewalls between them. Allow UDP and TCP in both directions."},
         {NodeSuspect, "The node {address} has been silent for longer than usual.", "Check its load and its network."},
         {NodeBehind, "The node {address} cannot compare its data with the other nodes, and may lack changes.",
          "Read its log. Allow TCP between the nodes, and check its disk."},
@@ -180,10 +184,18 @@ constexpr auto statusTable = [] {
         {RolloutWaiting, "A change is waiting to start, with {approved} of {approvals} approvals.",
          "Review it with nesoi approve {path}, or end it with nesoi reject {path} --reason TEXT."},
         {RolloutRunning, "A rollout is in step {step} of {steps}.", "Follow it with nesoi rollout {path}."},
+        {ChangeOverwritten, "The change {lost_name} was overwritten by a write that had not seen it.",
+         "See nesoi history {path} --diff, and make the change again. To return to it and discard the later writes, "
+         "run nesoi undo {path} {lost_name}{rollout}. To do without it, run nesoi acknowledge {path}."},
         {HostsDisabled, "Hosts are out of service: {maintenance} of {hosts}.",
          "See nesoi instances {path}. After the maintenance, put them back with nesoi enable {path}."},
         {NodeLeft, "The node {address} has left the cluster, so there is one copy of the data less.",
          "Start it again, unless you have removed it for good."},
+        {TimestampsAhead,
+         "Stored timestamps lie in the future, up to {until} UTC. Until then, further changes of these resources get "
+         "wrong times, too, so a search of the history by time misses them.",
+         "Check the clocks of all nodes. If they are right now, writes still work, and you can wait. List these "
+         "changes with nesoi history / --since 1s."},
         {ClusterOpen, "Anyone who can reach this node may read and change all data.",
          "Give all nodes a --cluster-key-file."},
 
@@ -275,14 +287,26 @@ constexpr auto statusTable = [] {
         {BlockedByOtherApplication,
          "The refused version is not reverted, because another application that was refused with it cannot be.",
          "Find that application with nesoi status /app, and return both with nesoi undo."},
+        {DeletionLost, "The deletion of the application was overwritten by a write that had not seen it.",
+         "See nesoi history {path} --diff. Delete it again with nesoi delete {path}{emergency}, or keep it and run "
+         "nesoi acknowledge {path}."},
+        {LostToDeletion, "The change {lost_name} was overwritten by a deletion that had not seen it.",
+         "Bring the application back with nesoi undo {path} {lost_name}{emergency}, or run nesoi acknowledge {path}."},
         {Voter, asUsual, absentVoterAdvice},
+        {MaybeFormerVoter, asUsual,
+         "If it has lost its vote through nesoi voters set --force, it must stay off, or it could form a second "
+         "majority. Otherwise check the node and the network. If it will not return, an administrator must run nesoi "
+         "members --remove {name}."},
+        {InMinority, asUsual,
+         "This node sees no majority, so it may be the one that is cut off. Check the network, and whether the other "
+         "nodes are running."},
         {SpareNode, "The voter {name} is absent, while the node {spare} runs without a vote.", asUsual},
         {ChangeStuck, "A change of the voters is stuck, so the majority needs both the old and the new ones.",
          "Start the missing voters, and repair their disks. If that is impossible, an administrator must make sure "
          "that they stay off, and run nesoi voters set --force."},
         {VotersUnreachable, asUsual,
-         "Check the voters, the network and the cluster key. If most voters are lost for good, an administrator must "
-         "make sure that they stay off, and run nesoi voters set --force."},
+         "Check the voters, the network and the cluster key, and ask another node. If most voters are lost for good, "
+         "see After the loss of most voters in docs/operating/cluster.md."},
         {Upgraded, asUsual, // Compat(0.1.0): It has no ids.
          "It has met no node since its upgrade: check the other nodes and the network. If they are all gone for good, "
          "an administrator must run nesoi voters unset --force on this node."},
@@ -308,12 +332,22 @@ QString preventionOfRestartOutage(const QJsonObject &details)
     return missing.isEmpty() ? QString() : u" With %1, the service stays up."_s.arg(missing.join(u" and "));
 }
 
+QString listBrokenLinks(const QJsonObject &details)
+{
+    QStringList pairs;
+    for (const auto &link : details[u"links"].toArray())
+        pairs << link.toVariant().toStringList().join(u" and ");
+    if (details[u"count"].toInteger() > pairs.size())
+        pairs << u"and other pairs"_s;
+    return pairs.join(u"; ");
+}
+
 QString fillSentence(const char *sentence, const char *usual, const StatusEntry &entry)
 {
     QJsonObject values = entry.details;
     values[u"path"] = QString::fromLatin1(entry.path);
     values[u"name"] = QString::fromLatin1(entry.path).section(u'/', -1);
-    for (const QString &kind : {u"working"_s, u"stored"_s}) {
+    for (const QString &kind : {u"working"_s, u"stored"_s, u"lost"_s}) {
         if (const auto version = parseMoment(entry.details[QString(kind + u"_version"_s)].toString().toLatin1()))
             values[QString(kind + u"_name"_s)] = QString::fromStdString(shortVersionName(*version));
     }
@@ -324,6 +358,8 @@ QString fillSentence(const char *sentence, const char *usual, const StatusEntry 
                   .replace("%1"_L1, entry.details[u"action_application"].toString(u"an application"_s));
     if (entry.type == StatusType::ServiceStarting)
         values[u"prevention"] = preventionOfRestartOutage(entry.details);
+    if (entry.type == StatusType::LinkBroken)
+        values[u"pairs"] = listBrokenLinks(entry.details);
     if (entry.details.contains(u"policy")) {
         values[u"emergency"] = u" --emergency --reason TEXT"_s;
         values[u"rollout"] = u" --rollout"_s;
@@ -392,6 +428,16 @@ QJsonObject withAuthor(QJsonObject details, QByteArrayView client, QByteArrayVie
     details[u"by"] = QString::fromUtf8(client);
     details[u"reason"] = QString::fromUtf8(reason);
     return details;
+}
+
+bool isAcknowledged(const Store &store, const ResourcePath &application, qint64 since)
+{
+    const RecordPointer record = store.find(application.part(ResourceKind::Acknowledgement));
+    if (!record)
+        return false;
+    const std::optional<qint64> until = parseMoment(plainStringIn(record->body(), "until").toByteArray());
+    // The first case also covers an entry that a wrong clock has put into the future.
+    return until == since || (since <= record->time.toMicroseconds() && since <= until.value_or(since));
 }
 
 qint64 startOfExpiryWarning(qint64 issued, qint64 expires, int maxDays)

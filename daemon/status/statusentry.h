@@ -14,6 +14,9 @@
 namespace nesoi
 {
 
+class ResourcePath;
+class Store;
+
 /// One thing that needs attention (docs/reference/status.md).
 struct StatusEntry {
     StatusType type;
@@ -41,6 +44,9 @@ inline constexpr qint64 goneForUs = qint64(3600) * 1'000'000;
 
 /// Adds who has made a change, and why.
 [[nodiscard]] QJsonObject withAuthor(QJsonObject details, QByteArrayView client, QByteArrayView reason);
+
+/// Returns whether a client has acknowledged an application's entry. since: StatusEntry::since.
+[[nodiscard]] bool isAcknowledged(const Store &store, const ResourcePath &application, qint64 since);
 
 /// Returns when a token or a certificate with this lifetime is about to expire. In microseconds since 1970.
 [[nodiscard]] qint64 startOfExpiryWarning(qint64 issued, qint64 expires, int maxDays = 14);

@@ -30,11 +30,24 @@ bool needsAttention(const ShownHookState &hook)
     return hook.isFailing || hook.failures >= minFailedDeliveries || isUnconfirmed;
 }
 
+void keepLatest(RecordPointer &latest, const RecordPointer &record)
+{
+    if (record->traits().isKnown && (!latest || record->updatedAt() > latest->updatedAt()))
+        latest = record;
+}
+
+bool isJumpOfApplication(const Change &change)
+{
+    return change.after->pathKind() == ResourceKind::Application && change.before
+        && VersionJump::isBetween(change.before->time, change.after->time, change.after->replaces);
+}
+
 } // namespace
 
 StatusService::StatusService(const StatusSetup &setup)
     : m_setup(setup)
     , m_resources(setup.own.store, setup.liveness, setup.services, m_board)
+    , m_lostChanges(setup.own.store, setup.own.history, m_board)
     , m_thread(QThread::create([this] { run(); }))
 {
     m_thread->setObjectName(u"status"_s);
@@ -63,9 +76,12 @@ void StatusService::committed(const Commit &commit)
     const qint64 now = m_setup.liveness.now();
     const std::lock_guard lock(m_mutex);
     for (const Change &change : commit.changes) {
+        keepLatest(m_latest, change.after);
         if (isRefresh(change))
             continue;
         m_queue.push_back(change.after);
+        if (isJumpOfApplication(change))
+            m_jumps.push_back({change.after->path(), change.before->version(), change.after->version()});
         if (const auto bypass = findNewBypass(change, now))
             ++m_bypasses.at(size_t(*bypass));
     }
@@ -93,6 +109,8 @@ std::optional<QByteArray> StatusService::respondToPeer(const QByteArray &request
 void StatusService::run()
 {
     m_resources.load(m_setup.liveness.now());
+    m_lostChanges.load();
+    findLatestRecord();
     if (m_setup.isOpenToOthers)
         m_board.replace("settings", {{StatusType::ClusterOpen, "/cluster"}}, m_setup.liveness.now());
     update();
@@ -112,14 +130,32 @@ void StatusService::run()
     client.stop();
 }
 
+void StatusService::findLatestRecord()
+{
+    RecordPointer latest;
+    for (const KindTraits &traits : resourceKinds) {
+        for (const RecordPointer &record : m_setup.own.store.liveRecords(traits.kind))
+            keepLatest(latest, record);
+    }
+    for (const RecordPointer &tombstone : m_setup.own.store.tombstones())
+        keepLatest(latest, tombstone);
+    const std::lock_guard lock(m_mutex);
+    if (latest)
+        keepLatest(m_latest, latest);
+}
+
 void StatusService::update()
 {
     std::unique_lock lock(m_mutex);
     const auto changed = std::exchange(m_queue, {});
     const auto waiting = std::exchange(m_waiting, {});
+    const VersionJumps jumps = std::exchange(m_jumps, {});
+    const RecordPointer latest = m_latest;
     lock.unlock();
     const qint64 now = m_setup.liveness.now();
     m_resources.update(changed, now);
+    m_lostChanges.update(jumps, changed, now);
+    m_board.replace("timestamps", checkTimestamps(latest, now), now);
     checkNodes(now);
     for (const auto &done : waiting)
         done();
@@ -128,7 +164,11 @@ void StatusService::update()
 void StatusService::checkNodes(qint64 now)
 {
     const auto view = m_setup.gossip.view();
-    m_board.replace("gossip", checkMembers(*view, now), now);
+    m_board.replace("gossip", m_members.check(*view, now), now);
+    NodePairs broken = m_reports.brokenLinks();
+    for (const NodeId peer : m_links.unreached())
+        broken.emplace(std::minmax(view->self, peer));
+    m_board.replace("links", checkLinks(*view, broken), now);
     m_ownEntries = m_board.replace("own", checkOwnNode(m_setup.own, *view, now), now);
     if (auto reported = m_reports.takeChanged()) {
         std::erase_if(*reported, [own = pathOfMember(view->self)](const auto &entry) { return entry.path == own; });
@@ -144,7 +184,7 @@ void StatusService::checkNodes(qint64 now)
         gaps.insert(StatusGap::NoLeader);
     else if (!m_reports.isComplete(*view))
         gaps.insert(StatusGap::NodeSilent);
-    m_board.setGaps(gaps);
+    m_board.setGaps(gaps, gaps.contains(StatusGap::NodeSilent) ? m_reports.silentAddresses(*view) : QStringList());
 }
 
 void StatusService::report(PeerClient &client)
@@ -162,7 +202,10 @@ void StatusService::report(PeerClient &client)
                                0,
                                situationOfObstacle(name).value()});
     }
-    m_reports.exchange(*view, entries, client);
+    m_links.update(*view, m_reports.failingPeers(*view));
+    m_reports.exchange(*view, {entries, m_lostChanges.first(NodeReports::maxLostChanges), m_links.unreached()}, client);
+    const bool isLeader = view->leader == view->self;
+    m_lostChanges.adopt(isLeader ? m_reports.offeredLostChanges() : m_reports.lostChanges(), !isLeader);
 }
 
 /// Reads the states of all web-hooks only if an attempt has ever failed, and less often if there are many.

@@ -5,6 +5,7 @@
 
 #include "hooks/hookservice.h"
 #include "rollout/rolloutservice.h"
+#include "status/lostchanges.h"
 #include "status/nodechecks.h"
 #include "status/nodereports.h"
 #include "status/resourcechecks.h"
@@ -57,6 +58,7 @@ public:
 
 private:
     void run();
+    void findLatestRecord();
     void update();
     void checkNodes(qint64 now);
     void report(PeerClient &client);
@@ -65,6 +67,9 @@ private:
     const StatusSetup m_setup;
     StatusBoard m_board;
     ResourceChecks m_resources;
+    LostChanges m_lostChanges;
+    MemberChecks m_members;
+    LinkWatch m_links;
     NodeReports m_reports;
     std::function<void()> m_changed;
     std::atomic<quint64> m_announced{0};
@@ -79,6 +84,8 @@ private:
 
     std::mutex m_mutex; ///< Guards what follows.
     std::vector<RecordPointer> m_queue;
+    VersionJumps m_jumps;
+    RecordPointer m_latest; ///< The record with the latest timestamp that this node has stored.
     std::vector<std::function<void()>> m_waiting;
 };
 

@@ -448,6 +448,14 @@ groups:
           summary: "Certificates that expire soon in {{ $labels.job }}: {{ $value }}."
           description: Run nesoi status. Replace the files of --tls-cert and --tls-key.
 
+      - alert: NesoiLinkBroken
+        expr: max by (job, cluster) (nesoi_status_entries{type="link-broken"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Clusters with broken links between nodes in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Check the network and the firewalls between the nodes that it names.
+
       - alert: NesoiVoterAbsent
         expr: max by (job, cluster) (nesoi_status_entries{type="voter-absent"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
         for: 15m

@@ -130,7 +130,7 @@ class OneMajority(VoterScenario):
             ids = ids_of(cluster.nodes)
             for node in others:
                 self.assertEqual(node.stop(), 0)
-            eventually("the advice for a stopped voter", lambda: "it counts for the majority" in self.status(damaged))
+            eventually("the advice for a minority", lambda: "it may be the one that is cut off" in self.status(damaged))
             self.assertEqual(damaged.stop(), 0)
             with closing(sqlite3.connect(damaged.data_file)) as file, file:
                 file.execute("UPDATE roster SET version = replace(version, ?, ?)", (ids[0], "0" * 15 + "7"))
@@ -291,7 +291,7 @@ class Changes(VoterScenario):
             for node in lost:
                 node.kill()
             cluster.await_meeting()
-            self.assertRegex(self.status(survivor), "nesoi voters set.*--force")
+            self.assertIn("After the loss of most voters", self.status(survivor))
             for command in "set", "unset":
                 self.assertIn("--force", self.nesoi(survivor, "voters", command, exit_code=1))
             self.assert_refused(survivor, "no-majority", "DELETE", VOTERS)

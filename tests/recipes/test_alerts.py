@@ -54,6 +54,7 @@ STATUS_ALERTS = {
     "stored-untested": ("NesoiStoredUntested", "Changes that were stored untested"),
     "token-expiring": ("NesoiTokenExpiring", "Tokens that expire soon"),
     "certificate-expiring": ("NesoiCertificateExpiring", "Certificates that expire soon"),
+    "link-broken": ("NesoiLinkBroken", "Clusters with broken links between nodes"),
     "voter-absent": ("NesoiVoterAbsent", "Absent voters"),
     "voters-incomplete": ("NesoiVotersIncomplete", "Incomplete lists of voters"),
     "mixed-releases": ("NesoiMixedReleases", "Unfinished upgrades"),

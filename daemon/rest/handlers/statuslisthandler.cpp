@@ -49,6 +49,7 @@ struct StatusPage {
     UnhealthyInstances unhealthy;
     QJsonArray related{}; ///< For an application, the problems of the services of its instances.
     std::optional<QJsonObject> uses{}; ///< The member `used_in`.
+    QStringList silentNodes{};
 };
 
 bool isInStatusScope(QByteArrayView path, QByteArrayView scope)
@@ -150,6 +151,7 @@ StatusPage selectEntries(const StatusBoard::State &state, const Read &read)
 {
     StatusPage page{{}, {}, state.gaps, state.instances.value(read.statusOf), selectUnhealthy(state, read)};
     page.related = selectRelated(state, read);
+    page.silentNodes = state.silentNodes;
     const bool seesAll = !read.access
         || (maySeeAllEntries(read.access->rules, "/") && maySeeAllEntries(read.access->rules, "/policies"));
     if (!seesAll && !maySeeAllEntries(read.access->rules, read.statusOf))
@@ -183,7 +185,7 @@ QByteArray printStatusPage(const StatusPage &page, const RecordPointer &applicat
     QJsonObject counts;
     for (size_t severity = 0; severity < page.counts.size(); ++severity)
         counts[QLatin1StringView(statusSeverityNames.at(severity))] = page.counts.at(severity);
-    const QJsonArray gaps = describeGaps(page.gaps);
+    const QJsonArray gaps = describeGaps(page.gaps, page.silentNodes);
     QJsonObject object{
         {u"complete"_s, gaps.isEmpty()}, {u"counts"_s, counts}, {u"entries"_s, QJsonArray()}, {u"incomplete"_s, gaps}};
     if (application) {
@@ -240,12 +242,18 @@ Result<QByteArray, Problem> parseStatusScope(const Target &target)
 
 } // namespace
 
-QJsonArray describeGaps(const std::set<StatusGap> &reasons)
+QJsonArray describeGaps(const std::set<StatusGap> &reasons, const QStringList &silentNodes)
 {
     QJsonArray gaps;
     for (const StatusGap gap : reasons) {
         const auto &[reason, summary] = statusGapTexts.at(size_t(gap));
-        gaps.append(QJsonObject{{u"reason"_s, QLatin1StringView(reason)}, {u"summary"_s, QLatin1StringView(summary)}});
+        QJsonObject object{{u"reason"_s, QLatin1StringView(reason)}, {u"summary"_s, QLatin1StringView(summary)}};
+        if (gap == StatusGap::NodeSilent && !silentNodes.isEmpty()) {
+            object[u"nodes"] = QJsonArray::fromStringList(silentNodes);
+            object[u"summary"] = u"No report has arrived from %1. A node may have just started, run an older release, "
+                                 "or lack a TCP connection to the leader."_s.arg(silentNodes.join(u", "));
+        }
+        gaps.append(object);
     }
     return gaps;
 }

@@ -15,7 +15,8 @@ std::optional<Response> getStatus(const ApiCall &call);
 /// Returns the present response to a read with Read::statusOf.
 [[nodiscard]] Response evaluateStatus(const NodeContext &node, const Read &read);
 
-[[nodiscard]] QJsonArray describeGaps(const std::set<StatusGap> &reasons); ///< Returns the field `incomplete`.
+/// Returns the field `incomplete`. silentNodes: as in StatusBoard::State.
+[[nodiscard]] QJsonArray describeGaps(const std::set<StatusGap> &reasons, const QStringList &silentNodes = {});
 [[nodiscard]] qsizetype statusLimitOf(const Selection &selection);
 
 std::optional<Response> putClusterAcknowledgement(const ApiCall &call);

@@ -47,6 +47,7 @@ constexpr auto statusTypes = [] {
         {"proposal-failed", Warning},
         {"policy-deleted", Warning},
         {"backup-restored", Warning},
+        {"link-broken", Warning},
         {"node-suspect", Warning},
         {"node-behind", Warning},
         {"node-clock-wrong", Warning},
@@ -68,8 +69,10 @@ constexpr auto statusTypes = [] {
         {"service-starting", Info},
         {"rollout-waiting", Info},
         {"rollout-running", Info},
+        {"change-overwritten", Info},
         {"hosts-disabled", Info},
         {"node-left", Info},
+        {"timestamps-ahead", Info}, // Only time ends it.
         {"cluster-open", Info},
     });
 }();
@@ -116,7 +119,11 @@ constexpr auto statusSituations = [] {
         {"blocked-by-secret"},
         {"blocked-by-schema"},
         {"blocked-by-other-application"},
+        {"deletion-lost"},
+        {"lost-to-deletion"},
         {"voter"},
+        {"maybe-former-voter"},
+        {"in-minority"},
         {"spare-node"},
         {"change-stuck"},
         {"voters-unreachable"},
@@ -155,7 +162,7 @@ bool isAcknowledgeable(std::optional<StatusType> type)
 {
     using enum StatusType;
     return type == RolloutRolledBack || type == VersionReverted || type == EmergencyWrite || type == StoredUntested
-        || type == ProposalFailed || type == BackupRestored;
+        || type == ProposalFailed || type == BackupRestored || type == ChangeOverwritten;
 }
 
 } // namespace nesoi

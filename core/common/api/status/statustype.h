@@ -48,6 +48,7 @@ enum class StatusType : std::uint8_t {
     ProposalFailed,
     PolicyDeleted,
     BackupRestored,
+    LinkBroken,
     NodeSuspect,
     NodeBehind,
     NodeClockWrong,
@@ -69,8 +70,10 @@ enum class StatusType : std::uint8_t {
     ServiceStarting,
     RolloutWaiting,
     RolloutRunning,
+    ChangeOverwritten,
     HostsDisabled,
     NodeLeft,
+    TimestampsAhead,
     ClusterOpen,
 };
 inline constexpr std::size_t statusTypeCount = static_cast<std::size_t>(StatusType::ClusterOpen) + 1;
@@ -116,8 +119,12 @@ enum class StatusSituation : std::uint8_t {
     BlockedBySecret,
     BlockedBySchema,
     BlockedByOtherApplication,
+    DeletionLost,
+    LostToDeletion,
     // For the nodes:
     Voter,
+    MaybeFormerVoter,
+    InMinority,
     SpareNode,
     ChangeStuck,
     VotersUnreachable,
