@@ -13,6 +13,7 @@
 #include "rest/handlers/statuslisthandler.h"
 #include "rest/largerequests.h"
 #include "rest/writes/httpwrite.h"
+#include "rest/writes/uploadslips.h"
 #include "rollout/rolloutservice.h"
 #include "status/statusservice.h"
 #include "store/recovery.h"
@@ -201,7 +202,7 @@ Allowance RestApi::allowance(const Request &request) const
 std::optional<Problem> RestApi::refuse(const Request &request)
 {
     const auto access = checkAccess(request, matchRoute(request));
-    return access ? std::nullopt : std::optional(access.error());
+    return access ? checkKindOfBody(request) : std::optional(access.error());
 }
 
 void RestApi::noteUnhandled(const Request &request, const Response &response)
@@ -278,6 +279,10 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
         Response response = respondWithoutRoute(request, match);
         noteUnhandled(request, response);
         return response;
+    }
+    if (const auto problem = checkKindOfBody(request)) {
+        noteUnhandled(request, Response::of(*problem));
+        return Response::of(*problem);
     }
     if (match.route->method == Route::Method::Get) {
         if (auto refusal = withholdHosts(m_node, request, match))

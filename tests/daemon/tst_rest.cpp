@@ -649,7 +649,6 @@ void TestRest::theContentTypeIsNotLookedAt_data()
     QTest::addColumn<QByteArray>("fields");
     QTest::newRow("none") << QByteArray();
     QTest::newRow("curl -d") << QByteArray("Content-Type: application/x-www-form-urlencoded\r\n");
-    QTest::newRow("curl -F") << QByteArray("Content-Type: multipart/form-data; boundary=x\r\n");
     QTest::newRow("text") << QByteArray("Content-Type: text/plain; charset=iso-8859-1\r\n");
     QTest::newRow("nonsense") << QByteArray("Content-Type: ///\r\n");
 }

@@ -9,6 +9,7 @@
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
 #include "rest/writes/patchrules.h"
+#include "rest/writes/uploadslips.h"
 #include "store/batch.h"
 #include "store/entitytag.h"
 
@@ -88,8 +89,10 @@ std::optional<Response> putFile(const ApiCall &call)
     const RecordPointer current = call.node.store.find(path);
     auto members = parseFileBody(call, current);
     if (!members)
-        return Response::of(members.error());
+        return Response::of(explainSyntaxError(call.request, members.error()));
     auto document = replaceConfigFile(path, current ? current->body() : QByteArrayView(), *members);
+    if (const auto problem = document ? checkUploadedFile(call.request, call.node.store, *document) : std::nullopt)
+        return Response::of(*problem);
     members->parsed.reset();
     const auto derive = [path, file = *members](const RecordPointer &base) {
         return replaceConfigFile(path, base ? base->body() : QByteArrayView(), file);

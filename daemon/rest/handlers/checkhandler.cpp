@@ -144,7 +144,8 @@ ApiWarnings takeWarningsOfCheck(const ApiCall &call, ProposedChange &change)
             warnings.begin(),
             warningOf("schema-hidden", "No schema was checked, because the token has no read permission on it."));
     for (ApiWarning &warning : takeWriteWarnings(call, change.document, change.newSchema)) {
-        warning.isAdvisory = warning.is("refused-base"); // The change may be the repair.
+        // The change may be the repair, and a folder may have an empty file on purpose.
+        warning.isAdvisory = warning.is("refused-base") || warning.is("no-keys");
         warnings.push_back(std::move(warning));
     }
     return warnings;

@@ -6,6 +6,7 @@
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
 #include "rest/writes/pinning.h"
+#include "rest/writes/uploadslips.h"
 #include "store/exportreader.h"
 
 #include <memory>
@@ -43,6 +44,7 @@ private:
     SomePaths m_mismatches; // Compat(0.1.0): Applications whose `config` disagrees with their file.
     SomePaths m_unsigned;
     SomePaths m_unpinned;
+    SomePaths m_emptied;
     SomePaths m_ambiguous; ///< Applications whose files have warnings.
 };
 
@@ -87,6 +89,10 @@ std::optional<Problem> Import::read(const Spool &file)
         m_pass.warn("ambiguous-files",
                     "Programs may read the files of " + m_ambiguous.toText()
                         + " differently than Nesoi does. To see the lines, store them again with nesoi put.");
+    if (!m_emptied.isEmpty())
+        m_pass.warn("no-keys",
+                    "The file removes all keys from the configuration of " + m_emptied.toText()
+                        + ". Once it is imported, nesoi undo brings them back.");
     if (!m_unpinned.isEmpty())
         m_pass.warn(
             "text-reference",
@@ -155,6 +161,8 @@ std::optional<Problem> Import::write(PendingWrite &&change)
         m_ambiguous.add(path.text());
     if (path.kind() == ResourceKind::Application && hasUnpinnedReference(document.text) && hasSecrets(m_node))
         m_unpinned.add(path.text());
+    if (path.kind() == ResourceKind::Application && removesAllKeys(m_node.store, document))
+        m_emptied.add(path.text());
     if (auto problem = m_pass.list(path.text(), m_node.store.holds(path) ? "replaced" : "created"))
         return problem;
     return m_pass.write(std::move(change));

@@ -12,6 +12,7 @@
 #include "rest/read.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/pinning.h"
+#include "rest/writes/uploadslips.h"
 #include "rest/writes/writeentrance.h"
 #include "status/statusservice.h"
 #include "store/batch.h"
@@ -129,6 +130,10 @@ ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArra
     ApiWarnings warnings = warnOfFailedPins(store, document, call.target.values("pin"), claimsEmergency(call.request));
     if (auto refusal = warnOfRefusedBase(call.node, document))
         warnings.insert(warnings.begin(), *std::move(refusal));
+    if (removesAllKeys(store, document))
+        warnings.push_back(warningOf("no-keys",
+                                     "This change removes all keys of the configuration. Once it is stored, nesoi undo "
+                                         + document.path.text() + " brings them back."));
     if (hasMalformedReference(document.text) && hasSecrets(call.node))
         warnings.push_back(warningOf("text-reference",
                                      "A program will get the text nesoi-secret( as it is. A reference must stand in a "

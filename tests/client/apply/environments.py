@@ -109,7 +109,9 @@ class Environments(LayersTest):
                                         ("c/shop.txt", "[db]\nport = 2\n", "text")):
             put_file(self.node, b"[db]\nport = 1\n", "ini")
             self.write({name: text})
-            self.assertEqual("Warning" in self.run_with(0, "apply", name[0]), name == "b/shop.cfg")
+            warnings = [line for line in self.run_with(0, "apply", name[0]).splitlines() if "Warning" in line]
+            self.assertEqual(["removes all keys" in line for line in warnings],
+                             [False] * (name == "b/shop.cfg") + [True] * (format_name == "text"))
             self.assertEqual(self.node.get(SHOP)["config_file"]["format"], format_name)
             self.run_with(0, "diff", name[0])
 

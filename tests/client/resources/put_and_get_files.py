@@ -45,7 +45,7 @@ class BareFiles(ClientTest):
         ]:
             with self.subTest(name=name):
                 (self.folder / name).write_bytes(data)
-                self.output("put", CONFIG, self.folder / name)
+                self.output("put", CONFIG, self.folder / name, warning=b"" if data else b"removes all keys")
                 self.assertEqual(self.format(), expected)
                 for arguments in ([CONFIG], [CONFIG, "--label", "a"], [SHOP, "--label", "a"]):
                     self.assertEqual(self.output("get", *arguments), data)
