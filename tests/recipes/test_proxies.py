@@ -7,6 +7,7 @@ import contextlib
 import gzip
 import http.client
 import json
+import re
 import shutil
 import ssl
 import time
@@ -19,6 +20,8 @@ from support.processes import LIMIT, Node, free_port
 from support.recipes import LOOPBACK, ROOT, listens, program, recipe
 from support.setups import FolderNode
 from support.situations import NGINX, SituationTest, addresses
+
+FOR_NODES = ("catch-up", "compare", "history", "hooks", "leave", "secret-keys", "status", "writes")
 
 
 class ProxyTests:
@@ -141,9 +144,27 @@ class ProxyTests:
         node.request("DELETE", "/app/large0")
         self.assertIn("created /app/large0", self.shell("nesoi import all.json"))
 
+    def test_each_route_passes_unless_it_is_for_nodes(self):
+        passed = {}
+        for template, operations in self.nodes[0].get("/openapi.json")["paths"].items():
+            path = "/config" + re.sub(r"\{\w+\}", "0123456789abcdef", template)
+            for method in operations.keys() & {"get", "put", "patch", "post", "delete"}:
+                response = self.request(method.upper(), path, Authorization="")  # Without a token, nothing changes.
+                passed[method, template] = response.headers.get_content_type() != "text/html"
+        self.assertGreater(len(passed), 100)
+        self.assertEqual({route for route, has_passed in passed.items() if not has_passed},
+                         {("post", f"/cluster/{name}") for name in FOR_NODES})
+
+    def test_the_commands_for_the_cluster_pass(self):
+        self.shell("nesoi voters set")
+        eventually("the voters are declared", lambda: all(node.get("/cluster").get("voters") for node in self.nodes))
+        self.assertIn("There is no node with this id", self.shell("! nesoi members --remove 0123456789abcdef 2>&1"))
+
     def test_requests_for_nodes_only_are_denied(self):
         for path in ("/config/cluster/leave", "/config/%63luster/leave", "/cluster/leave", "/config//cluster/leave",
-                     "/config/./cluster/leave", "/config/app/../cluster/leave", "/config/cluster/compare"):
+                     "/config/./cluster/leave", "/config/app/../cluster/leave", "/config/cluster/compare",
+                     "/config/cluster/members/../leave", "/config/cluster/members/..%2Fleave",
+                     "/config/cluster/voters/../leave"):
             self.assertEqual(self.request("POST", path).status // 100, 4, path)
         for node in self.nodes:
             self.assertEqual(node.request("GET", "/readyz")[0], 200)
