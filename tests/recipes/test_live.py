@@ -10,9 +10,9 @@ import subprocess
 
 from support.needs import needs
 from support.patience import eventually
-from support.processes import LIMIT, Node
-from support.recipes import example, program, recipe
-from support.situations import SituationTest, local_addresses
+from support.processes import LIMIT, Node, free_port
+from support.recipes import LOOPBACK, example, listens, program, recipe
+from support.situations import NGINX, SituationTest, local_addresses
 
 # What a browser and the page would provide. Debian's EventSource for Node.js takes the place of the browser's.
 PAGE = """
@@ -100,6 +100,28 @@ class Live(SituationTest):
                 nodes[0].start()
             eventually(f"the page has {len(hosts)} hosts", lambda: json.dumps(hosts, separators=(",", ":"))
                        in page.log.read_text().splitlines())
+
+    @needs("eventsource", "nginx", "nodejs")
+    def test_a_page_survives_an_error_from_the_proxy(self):
+        node, port = self.start_node(), free_port()
+        # Unlike a browser, Debian's EventSource tries again after a 502. After a 429, both give up.
+        (self.folder / "nginx.conf").write_text(NGINX % f"""server {{
+            listen {LOOPBACK}:{port}; access_log access.log; error_page 502 =429 @down;
+            location / {{ proxy_pass {node.url}; }} location @down {{ return 429; }} }}""")
+        self.run_beside(program("nginx"), "-e", "stderr", "-p", self.folder, "-c", "nginx.conf",
+                        "-g", "daemon off; master_process off;")
+        eventually("the proxy listens", lambda: listens(port))
+        (self.folder / "page.js").write_text(PAGE % node.url + "setInterval(() => {}, 1000);\n" + recipe(
+            "guides/live.md", "Event stream", "EventSource", {"127.0.0.1:6553": f"{LOOPBACK}:{port}"}))
+        node.put("/srv/shop/web1", {"endpoints": {}})
+        page = self.run_beside(program("node"), "page.js", environment={"NODE_PATH": "/usr/share/nodejs"})
+        eventually("the page has the host", lambda: last_line(page) == '["web1"]')
+        node.kill()
+        eventually("the proxy refuses", lambda: '" 429 ' in (self.folder / "access.log").read_text())
+        node.start()
+        self.await_metric(node, "nesoi_event_streams 1")
+        node.put("/srv/shop/web2", {"endpoints": {}})
+        eventually("the page has both hosts", lambda: last_line(page) == '["web1","web2"]')
 
     @needs("curl")
     def test_instances_register_send_heartbeats_and_deregister(self):
