@@ -7,6 +7,7 @@
 #include "commands/common/options.h"
 #include "net/offline.h"
 #include "net/orderedwatch.h"
+#include "net/sparenodes.h"
 #include "process/program.h"
 
 #include <sys/mman.h>
@@ -85,6 +86,7 @@ private:
     std::vector<std::string> m_command;
     CacheEntry m_position = positionEntry(m_nodes, m_path, m_command);
     OrderedWatch m_watch{m_loop, m_nodes, m_path, [this](const HttpResponse &response) { receive(response); }};
+    SpareNodes m_spareNodes{m_loop, m_nodes};
     Timer m_retry{m_loop, [this] { m_isPending = true; }};
     std::chrono::seconds m_delay = firstDelay;
     std::string m_text;
@@ -101,6 +103,7 @@ int WatchCommand::run()
     // The system drops signals that process 1 does not handle.
     m_loop.handleSignals(getpid() == 1 ? signalSet({SIGCHLD, SIGTERM, SIGINT, SIGHUP, SIGQUIT}) : signalSet({SIGCHLD}),
                          [this](const signalfd_siginfo &info) { receiveSignal(static_cast<int>(info.ssi_signo)); });
+    m_nodes.isCommand = false;
     m_watch.setMaxResponse(maxBodyBytes);
     m_watch.start(m_position.read().value_or(""));
     while (!m_exitCode || m_process != 0) {

@@ -56,8 +56,8 @@ public:
 
     std::optional<HttpResponse> readResponse(const std::string &path)
     {
-        for (std::size_t node = m_failedNodes; node < m_nodes.urls.size() && hasTime(); ++node) {
-            HttpResponse response = get((m_nodes.current + node) % m_nodes.urls.size(), path);
+        for (std::size_t node = m_failedNodes; node < m_nodes.count() && hasTime(); ++node) {
+            HttpResponse response = get((m_nodes.current + node) % m_nodes.count(), path);
             if (response.status == 200 && !response.mayBeOutdated())
                 return response;
             if (response.status == 403 || response.status == 404)
@@ -80,7 +80,7 @@ private:
             std::max<Clock::duration>(m_end - Clock::now(), std::chrono::milliseconds(1)));
         std::optional<HttpResponse> result;
         NodeRequest nodeRequest(m_loop, m_nodes);
-        m_loop.keepConnectionsTo(m_nodes.urls[node]);
+        m_loop.keepConnectionsTo(m_nodes.target(node).key());
         nodeRequest.sendTo(node, std::move(request), [&](HttpResponse response) { result = std::move(response); });
         while (!result)
             m_loop.processEvents();

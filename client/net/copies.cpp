@@ -52,8 +52,7 @@ int confirmUnchangedCopies(Nodes nodes, std::size_t node)
 {
     if (nodes.copies.empty() || parseCopies(nodes.copies) == 1)
         return Success;
-    nodes.urls = {nodes.urls[node]};
-    nodes.current = 0;
+    nodes = nodes.only(node);
     // After an import, even an empty one, a node waits until enough other nodes have all of its data.
     HttpRequest request = commandRequest("POST", withCopies("/import", nodes), R"({"nesoi_export":1,"resources":{}})");
     request.needsCurrentData = true;

@@ -4,6 +4,7 @@
 #include "net/eventloop.h"
 #include "base/proxy.h"
 #include "base/uploadfile.h"
+#include "common/api/problems/origin.h"
 
 #include <sys/signalfd.h>
 #include <sys/socket.h>
@@ -21,6 +22,11 @@ using namespace std::chrono_literals;
 
 namespace
 {
+
+constexpr std::chrono::milliseconds connectTime = 3s;
+/// libcurl's limit for connecting includes the look-up, and the system waits 5 s for each DNS server that is silent.
+constexpr std::chrono::milliseconds connectTimeAfterSlowLookup = 15s;
+bool hasSlowDns = false; ///< A look-up of this process has timed out.
 
 /// error: from libcurl, which has only one code for all these causes.
 const char *adviceOnCertificate(const std::string &error, bool isIssuer)
@@ -48,6 +54,19 @@ sigset_t signalSet(const std::vector<int> &signals)
     for (const int signal : signals)
         sigaddset(&set, signal);
     return set;
+}
+
+HttpResponse HttpResponse::asForeign() const
+{
+    HttpResponse failure;
+    failure.isForeign = true;
+    failure.localAddress = localAddress;
+    failure.isRepeated = isRepeated;
+    failure.wasSent = status < 300 || status >= 500; // Otherwise the request was redirected or refused.
+    if (status == 401 || (status >= 502 && status <= 504))
+        failure.status = status;
+    failure.error = "The response with HTTP status " + std::to_string(status) + " is not from a Nesoi node";
+    return failure;
 }
 
 EventLoop::EventLoop()
@@ -92,6 +111,7 @@ std::shared_ptr<CURLSH> EventLoop::connectionsTo(const std::string &node)
     if (!pool) {
         pool.reset(curl_share_init(), curl_share_cleanup);
         curl_share_setopt(pool.get(), CURLSHOPT_SHARE, CURL_LOCK_DATA_CONNECT);
+        curl_share_setopt(pool.get(), CURLSHOPT_SHARE, CURL_LOCK_DATA_DNS); // Nodes can have the same name.
         m_connections[node] = pool;
     }
     return pool;
@@ -157,6 +177,9 @@ void HttpTransfer::send(HttpRequest request, Done done)
     m_uploadOffset = 0;
     m_sent = 0;
     m_received = 0;
+    m_attempts = 0;
+    m_isOriginChecked = false;
+    m_allowsSlowLookup = hasSlowDns && m_request.addresses.empty();
     if (m_request.progressRestartsTimeout || m_request.mustNotBeLate)
         m_timeout.start(m_request.timeout);
     m_handle = curl_easy_init();
@@ -176,6 +199,7 @@ void HttpTransfer::cancel()
     m_loop.m_resetsConnections = false;
     curl_easy_cleanup(std::exchange(m_handle, nullptr));
     curl_slist_free_all(std::exchange(m_fields, nullptr));
+    curl_slist_free_all(std::exchange(m_addresses, nullptr));
     m_connections.reset();
 }
 
@@ -187,6 +211,14 @@ int HttpTransfer::closeSocket(void *loop, curl_socket_t socket)
         setsockopt(socket, SOL_SOCKET, SO_LINGER, &reset, sizeof reset);
     }
     return close(socket);
+}
+
+/// libcurl calls this each time that it is about to send the request.
+int HttpTransfer::noteAttempt(void *transfer, char *, char *, int, int)
+{
+    auto *self = static_cast<HttpTransfer *>(transfer);
+    self->m_response.isRepeated = ++self->m_attempts > 1;
+    return CURL_PREREQFUNC_OK;
 }
 
 void HttpTransfer::setOptions()
@@ -210,8 +242,15 @@ void HttpTransfer::setOptions()
     curl_easy_setopt(m_handle, CURLOPT_NOPROGRESS, 0L);
     curl_easy_setopt(m_handle, CURLOPT_XFERINFOFUNCTION, &HttpTransfer::noteProgress);
     curl_easy_setopt(m_handle, CURLOPT_XFERINFODATA, this);
-    curl_easy_setopt(m_handle, CURLOPT_CONNECTTIMEOUT_MS,
-                     static_cast<long>(std::min(m_request.timeout, 3000ms).count()));
+    const auto connectLimit
+        = std::min(m_request.timeout, m_allowsSlowLookup ? connectTimeAfterSlowLookup : connectTime);
+    curl_easy_setopt(m_handle, CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(connectLimit.count()));
+    curl_easy_setopt(m_handle, CURLOPT_PREREQFUNCTION, &HttpTransfer::noteAttempt);
+    curl_easy_setopt(m_handle, CURLOPT_PREREQDATA, this);
+    if (!m_request.addresses.empty()) {
+        m_addresses = curl_slist_append(nullptr, (hostAndPortOf(m_request.url) + ':' + m_request.addresses).c_str());
+        curl_easy_setopt(m_handle, CURLOPT_RESOLVE, m_addresses);
+    }
     curl_easy_setopt(m_handle, CURLOPT_WRITEFUNCTION, &HttpTransfer::receive);
     curl_easy_setopt(m_handle, CURLOPT_WRITEDATA, this);
     if (m_request.certificates) {
@@ -300,6 +339,10 @@ std::size_t HttpTransfer::receive(const char *data, std::size_t size, std::size_
         return 0;
     response.body.append(data, bytes);
     self->readHead();
+    if (response.status / 100 == 2)
+        self->checkOrigin();
+    if (response.isForeign)
+        return 0;
     if (self->m_request.needsCurrentData && response.isStale && response.status / 100 == 2) {
         response.body.clear();
     } else if (self->m_request.consume && response.status / 100 == 2 && !self->m_request.consume(response)) {
@@ -312,51 +355,87 @@ std::size_t HttpTransfer::receive(const char *data, std::size_t size, std::size_
     return bytes;
 }
 
+std::string HttpTransfer::field(const char *name) const
+{
+    curl_header *header = nullptr;
+    return curl_easy_header(m_handle, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK ? header->value : "";
+}
+
+/// Sets HttpResponse::isForeign, unless this has been done. It must happen before any part of the body is consumed.
+void HttpTransfer::checkOrigin()
+{
+    if (m_request.purpose != HttpRequest::Purpose::Data || std::exchange(m_isOriginChecked, true))
+        return;
+    if (m_response.status == 204 && m_request.method != "GET") // NodeRequest decides, with a second request.
+        return;
+    m_response.isForeign
+        = !isFromNode({.status = m_response.status,
+                       .contentType = m_response.contentType,
+                       .cacheControl = m_response.cacheControl,
+                       .entityTag = m_response.etag,
+                       .hasUsersText = !field("Nesoi-Format").empty() || !m_response.secretVersion.empty(),
+                       .body = m_response.body});
+}
+
+bool HttpTransfer::hasLookupTimedOut() const
+{
+    return std::string_view(m_errorDetails.data()).starts_with("Resolving timed out");
+}
+
 /// Copies the status and the fields to the response, unless this has been done.
 void HttpTransfer::readHead()
 {
     if (m_response.status != 0)
         return;
-    const auto field = [this](const char *name) {
-        curl_header *header = nullptr;
-        return curl_easy_header(m_handle, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK ? header->value : "";
-    };
     curl_easy_getinfo(m_handle, CURLINFO_RESPONSE_CODE, &m_response.status);
     m_response.contentType = field("Content-Type");
     m_response.etag = field("ETag");
+    m_response.cacheControl = field("Cache-Control");
     m_response.date = field("Date");
     m_response.warnings = WarningHeaders{field("Nesoi-Warning"), field("Nesoi-Warning-Fields")}.parse();
     m_response.copies = field("Nesoi-Copies");
     m_response.updatedAt = field("Nesoi-Updated-At");
-    m_response.allowsKeepAlives = std::string(field("Preference-Applied")) == "keep-alive";
+    m_response.allowsKeepAlives = field("Preference-Applied") == "keep-alive";
     m_response.rolloutTag = field("Nesoi-Rollout-Tag");
-    m_response.asksForTurns = std::string(field("Nesoi-Take-Turns")) == "true";
-    m_response.hasRestartBudget = std::string(field("Nesoi-Restart-Budget")) == "true";
-    m_response.isOutOfService = std::string(field("Nesoi-Out-Of-Service")) == "true";
-    m_response.hasFloor = std::string(field("Nesoi-Floor")) == "true";
+    m_response.asksForTurns = field("Nesoi-Take-Turns") == "true";
+    m_response.hasRestartBudget = field("Nesoi-Restart-Budget") == "true";
+    m_response.isOutOfService = field("Nesoi-Out-Of-Service") == "true";
+    m_response.hasFloor = field("Nesoi-Floor") == "true";
     m_response.recoveredAt = field("Nesoi-Recovered-At");
     m_response.secretVersion = field("Nesoi-Secret-Version");
-    m_response.isCutOff = std::string(field("Nesoi-Cut-Off")) == "true";
-    m_response.isStale = std::string(field("Nesoi-Stale")) == "true";
-    m_response.lacksHistory = std::string(field("Nesoi-History")) == "incomplete";
+    m_response.isCutOff = field("Nesoi-Cut-Off") == "true";
+    m_response.isStale = field("Nesoi-Stale") == "true";
+    m_response.lacksHistory = field("Nesoi-History") == "incomplete";
+    m_response.isDecidedAlone = field("Nesoi-Decided-By") == "node";
 }
 
 void HttpTransfer::finish(CURLcode result)
 {
-    if (result == CURLE_OK)
+    if (hasLookupTimedOut() && !m_allowsSlowLookup && !m_request.isCheck() && m_request.timeout > connectTime) {
+        hasSlowDns = true;
+        HttpRequest request = m_request;
+        request.addresses.clear();
+        send(std::move(request), std::exchange(m_done, {}));
+        return;
+    }
+    if (result == CURLE_OK) {
         readHead();
-    else
+        checkOrigin();
+    } else if (!m_response.isForeign) {
         m_response.status = 0;
+    }
     HttpResponse response = std::move(m_response);
     const char *address = nullptr;
     curl_easy_getinfo(m_handle, CURLINFO_LOCAL_IP, &address);
     response.localAddress = address != nullptr ? address : "";
-    long sentBytes = 0;
-    curl_easy_getinfo(m_handle, CURLINFO_REQUEST_SIZE, &sentBytes);
-    response.wasSent = sentBytes > 0;
+    response.wasSent = m_attempts > 0;
 
     const bool isIssuer = m_request.purpose == HttpRequest::Purpose::Issuer;
-    if (response.hasUnreadableFile) {
+    if (response.isForeign) {
+        response = response.asForeign();
+    } else if (hasLookupTimedOut()) {
+        response.error = "The DNS look-up has timed out";
+    } else if (response.hasUnreadableFile) {
         response.error = "The file cannot be read to its end, or has become shorter. Nothing was written.";
         response.isFinal = true;
     } else if (result == CURLE_SSL_CACERT_BADFILE && m_request.certificates) {

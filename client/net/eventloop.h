@@ -109,6 +109,9 @@ struct HttpRequest {
 
     std::string url;
     std::string node; ///< Requests with the same value share their connections.
+    /// Of the host in `url`, separated by commas, with those of IPv6 in brackets. If it is empty, libcurl looks them
+    /// up.
+    std::string addresses;
     std::string method = "GET";
     std::vector<std::string> fields; ///< Such as "Prefer: wait=30"
     std::string body;
@@ -146,6 +149,7 @@ struct HttpResponse {
     std::string body;
     std::string contentType;
     std::string etag;
+    std::string cacheControl;
     std::string date;
     ApiWarnings warnings; ///< From the fields Nesoi-Warning and Nesoi-Warning-Fields
     std::string copies; ///< The field Nesoi-Copies
@@ -163,13 +167,19 @@ struct HttpResponse {
     bool isCutOff = false; ///< The field Nesoi-Cut-Off: the node sees no majority of its cluster.
     bool isStale = false; ///< The field Nesoi-Stale: the node's disk refuses writes, or it is catching up.
     bool lacksHistory = false; ///< The field Nesoi-History: versions are missing.
-    bool wasSent = false; ///< The request has left this machine, also if there was no response.
-    bool isRepeated = false; ///< An earlier node may have processed the request, but its response was lost.
+    bool isDecidedAlone = false; ///< The header Nesoi-Decided-By: the node could not ask its leader.
+    /// Something else than a node has responded, such as a proxy. The status is then 0, unless it is 401, or one of
+    /// those with which a proxy says that its node is unavailable.
+    bool isForeign = false;
+    bool wasSent = false; ///< The request has left this machine, and may have reached a node.
+    bool isRepeated = false; ///< An earlier attempt is known to have lost its response. Proxies do not tell.
     std::size_t failedNodes = 0; ///< Number of nodes that have failed before this one responded
     bool isFinal = false; ///< The request must not go to another node, as when a part of the body has been used.
     bool hasUnreadableFile = false; ///< The error is that of HttpRequest::file.
 
     [[nodiscard]] bool mayBeOutdated() const { return isCutOff || isStale; }
+    /// Returns a failure in its place, so that no part of a foreign response is taken for a result.
+    [[nodiscard]] HttpResponse asForeign() const;
 };
 
 /// Sends a request, and calls a function with the response.
@@ -187,6 +197,7 @@ public:
     void send(HttpRequest request, Done done);
     void cancel();
     [[nodiscard]] bool isInFlight() const { return m_handle != nullptr; }
+    [[nodiscard]] bool hasBegunResponse() const { return m_response.status != 0; }
 
 private:
     friend class EventLoop;
@@ -196,15 +207,20 @@ private:
     static int seekUpload(void *transfer, curl_off_t offset, int origin);
     static int noteProgress(void *transfer, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent);
     static int closeSocket(void *loop, curl_socket_t socket);
+    static int noteAttempt(void *transfer, char *, char *, int, int);
     void setOptions();
     void setBodyOptions();
     void readHead();
+    [[nodiscard]] std::string field(const char *name) const;
+    void checkOrigin();
+    [[nodiscard]] bool hasLookupTimedOut() const;
     void finish(CURLcode result);
 
     EventLoop &m_loop;
     CURL *m_handle = nullptr;
     std::shared_ptr<CURLSH> m_connections; ///< Those of m_handle
     curl_slist *m_fields = nullptr;
+    curl_slist *m_addresses = nullptr;
     std::array<char, CURL_ERROR_SIZE> m_errorDetails{};
     HttpRequest m_request;
     HttpResponse m_response;
@@ -213,6 +229,9 @@ private:
     std::uint64_t m_uploadOffset = 0; ///< Of the next byte of the request's file
     curl_off_t m_sent = 0;
     curl_off_t m_received = 0;
+    int m_attempts = 0; ///< libcurl sends a request again if a reused connection closes without a response.
+    bool m_isOriginChecked = false;
+    bool m_allowsSlowLookup = false; ///< For the request in flight
 };
 
 } // namespace nesoi::client

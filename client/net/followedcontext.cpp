@@ -5,7 +5,6 @@
 
 #include "base/output.h"
 #include "net/nodes.h"
-#include "net/preferrednode.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -34,16 +33,11 @@ std::set<std::string> distinctUrls(const std::vector<std::string> &urls)
     return {urls.begin(), urls.end()};
 }
 
-/// Requests in flight refer to nodes by their index. So a shorter list is repeated to fill all places.
 void replaceUrls(Nodes &nodes, std::vector<std::string> urls)
 {
     if (!nodes.spreadKey.empty())
         spreadOverNodes(urls, nodes.spreadKey);
-    const auto current = std::ranges::find(urls, nodes.urls[nodes.current]);
-    nodes.current = current == urls.end() ? 0 : static_cast<std::size_t>(current - urls.begin());
-    nodes.urls.resize(std::max(nodes.urls.size(), urls.size()));
-    for (std::size_t node = 0; node < nodes.urls.size(); ++node)
-        nodes.urls[node] = urls[node % urls.size()];
+    nodes.urls = std::move(urls);
 }
 
 std::optional<Error> adoptContextFile(Nodes &nodes, const ContextFile &file)

@@ -13,7 +13,7 @@
 namespace nesoi::client
 {
 
-/// Decides which node gets one request next. It sends nothing itself. Nodes are indexes of Nodes::urls.
+/// Decides which node gets one request next. It sends nothing itself. Nodes are indexes of Nodes::targets.
 class NodeChoice
 {
 public:

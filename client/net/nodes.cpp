@@ -26,6 +26,10 @@ constexpr std::chrono::seconds reconnectJitter = 1s;
 constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is neither cut off nor stale
 constexpr std::chrono::seconds searchPause = 5s; ///< After a search that has found no such node
 constexpr std::chrono::milliseconds headStart = 250ms; ///< Of each node over the next one in a race, as in RFC 8305
+constexpr std::chrono::seconds commandPatience = 2s; ///< Then a command probes the node that has its request.
+constexpr std::chrono::seconds commandHeadStart = 3s; ///< Of that probe over those of the other nodes
+constexpr std::chrono::milliseconds lookupInterval = 2ms; ///< At first; a request checks this often for addresses.
+constexpr std::chrono::milliseconds otherLookupsTime = 100ms; ///< A request waits this long for later nodes' addresses.
 constexpr int maxProbeBudget = 10;
 constexpr std::chrono::seconds maxCatchUpTime = 30s;
 constexpr std::chrono::milliseconds catchUpInterval = 200ms;
@@ -38,9 +42,9 @@ bool hasFailed(const HttpResponse &response)
     return response.status == 0 || isUnavailable(response) || hasProblemType(response, "not-stored-here");
 }
 
-std::string outdatedText(const std::string &url, Freshness freshness)
+std::string outdatedText(const std::string &node, Freshness freshness)
 {
-    return withoutPassword(url)
+    return node
         + (freshness == Freshness::Stale
                ? " is stale (its disk refuses writes, or it is catching up with the other nodes)"
                : " is cut off from the majority of its cluster");
@@ -87,6 +91,37 @@ bool hasProblemType(const HttpResponse &response, ProblemName type)
     return response.status >= 400 && ApiProblem::parse(response.body).is(type);
 }
 
+void Nodes::updateTargets()
+{
+    if (hasFixedTargets)
+        return;
+    const std::vector<NodeTarget> found = names.targetsOf(urls, spreadKey);
+    const NodeTarget used = target(current);
+    auto place = std::ranges::find(found, used.key(), &NodeTarget::key);
+    if (place == found.end())
+        place = std::ranges::find(found, used.url, &NodeTarget::url);
+    // Requests in flight refer to nodes by their index. So a shorter list is repeated to fill all places.
+    targets.resize(std::max(targets.size(), found.size()));
+    for (std::size_t node = 0; node < targets.size(); ++node)
+        targets[node] = found[node % found.size()];
+    if (targets[current].key() != used.key())
+        current = place == found.end() ? 0 : static_cast<std::size_t>(place - found.begin());
+}
+
+NodeTarget Nodes::target(std::size_t node) const
+{
+    return targets.empty() ? NodeTarget{urls[node]} : targets[node];
+}
+
+Nodes Nodes::only(std::size_t node) const
+{
+    Nodes nodes = *this;
+    nodes.targets = {target(node)};
+    nodes.hasFixedTargets = true;
+    nodes.current = 0;
+    return nodes;
+}
+
 std::optional<std::string> Nodes::currentToken(bool isRefused)
 {
     followContextFile(*this);
@@ -124,6 +159,7 @@ std::string problemOf(const HttpResponse &response)
 NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
     : m_loop(loop)
     , m_nodes(nodes)
+    , m_lookupTimer(loop, [this] { awaitAddresses(); })
     , m_catchUpTimer(loop, [this] { awaitStaleNode(); })
     , m_failoverTimer(loop, [this] { tryNode(); })
     , m_raceTimer(loop, [this] { extendRace(); })
@@ -133,24 +169,25 @@ NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
 
 void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
 {
-    prepare(std::move(request));
     m_done = std::move(done);
-    m_choice = NodeChoice(m_nodes.urls.size(), m_nodes.current);
     m_failures = Failures();
     m_catchUpEnd.reset();
-    m_loop.keepConnectionsTo(m_nodes.urls[m_nodes.current]);
-    tryNode();
+    prepare(std::move(request), [this] {
+        m_choice = NodeChoice(m_nodes.count(), m_nodes.current);
+        m_loop.keepConnectionsTo(m_nodes.target(m_nodes.current).key());
+        tryNode();
+    });
 }
 
 void NodeRequest::sendTo(std::size_t node, HttpRequest request, HttpTransfer::Done done)
 {
-    prepare(std::move(request));
-    sendToNode(node, std::move(done));
+    prepare(std::move(request), [this, node, done = std::move(done)] { sendToNode(node, done); });
 }
 
 void NodeRequest::cancel()
 {
     std::ranges::for_each(m_transfers, &HttpTransfer::cancel);
+    m_lookupTimer.stop();
     m_catchUpTimer.stop();
     m_failoverTimer.stop();
     stopRace();
@@ -158,11 +195,11 @@ void NodeRequest::cancel()
 
 bool NodeRequest::isInFlight() const
 {
-    return m_catchUpTimer.isActive() || m_failoverTimer.isActive()
+    return m_lookupTimer.isActive() || m_catchUpTimer.isActive() || m_failoverTimer.isActive()
         || std::ranges::any_of(m_transfers, &HttpTransfer::isInFlight);
 }
 
-void NodeRequest::prepare(HttpRequest request)
+void NodeRequest::prepare(HttpRequest request, std::function<void()> begin)
 {
     cancel();
     m_request = std::move(request);
@@ -179,8 +216,35 @@ void NodeRequest::prepare(HttpRequest request)
     m_nodes.certificates.refresh();
     if (m_nodes.certificates.isOpen())
         m_request.certificates = m_nodes.certificates.text();
-    while (m_transfers.size() < m_nodes.urls.size())
+    m_begin = std::move(begin);
+    m_preparedAt = Clock::now();
+    awaitAddresses();
+}
+
+/// Waits for the first look-up of the names. One that takes long delays a request only while there is no other node.
+void NodeRequest::awaitAddresses()
+{
+    m_nodes.updateTargets();
+    const auto isAwaited = [this](const NodeTarget &target) { return m_nodes.names.isAwaited(target.url); };
+    Clock::duration limit{};
+    if (std::ranges::all_of(m_nodes.targets, isAwaited))
+        limit = m_request.timeout;
+    else if (isAwaited(m_nodes.target(m_nodes.current)))
+        limit = std::min(maxSearchTime, m_request.timeout);
+    else if (std::ranges::any_of(m_nodes.targets, isAwaited))
+        limit = otherLookupsTime;
+    if (const Clock::duration waited = Clock::now() - m_preparedAt; waited < limit && !m_nodes.hasFixedTargets) {
+        m_lookupTimer.start(lookupInterval + waited / 20);
+        return;
+    }
+    while (m_transfers.size() < m_nodes.count())
         m_transfers.emplace_back(m_loop);
+    std::exchange(m_begin, {})();
+}
+
+bool NodeRequest::isWriteOfCommand() const
+{
+    return m_nodes.isCommand && m_request.method != "GET" && m_request.url.find("dry_run=") == std::string::npos;
 }
 
 /// Returns whether another node may get the request after one has responded.
@@ -218,8 +282,13 @@ void NodeRequest::tryNode()
         sendAndReceive();
         return;
     }
+    m_isProbing = true;
+    if (racesAsCommand())
+        startRace();
     probe(m_choice.node(), "/livez", m_request.timeout, [this](HttpResponse response) {
-        if (hasFailed(response) || isTooStale(response))
+        stopRace();
+        const bool isRefusedByProxy = response.isForeign && !response.wasSent; // It may let only the request pass.
+        if ((hasFailed(response) && !isRefusedByProxy) || isTooStale(response))
             skipNode(std::move(response));
         else if (response.mayBeOutdated() && !m_choice.acceptsOutdated())
             avoidNode(std::move(response), true);
@@ -231,9 +300,11 @@ void NodeRequest::tryNode()
 /// Returns a request that only shows whether a node responds, and whether it is cut off or stale.
 HttpRequest NodeRequest::probeRequest(std::size_t node, const char *path, std::chrono::milliseconds timeout) const
 {
+    const NodeTarget target = m_nodes.target(node);
     HttpRequest request;
-    request.node = m_nodes.urls[node];
-    request.url = request.node + path;
+    request.node = target.key();
+    request.url = target.url + path;
+    request.addresses = target.addresses;
     request.timeout = timeout;
     request.certificates = m_request.certificates;
     return request;
@@ -246,9 +317,12 @@ void NodeRequest::probe(std::size_t node, const char *path, std::chrono::millise
 
 void NodeRequest::sendToNode(std::size_t node, HttpTransfer::Done done)
 {
+    const NodeTarget target = m_nodes.target(node);
     HttpRequest request = m_request;
-    request.node = m_nodes.urls[node];
-    request.url = request.node + m_request.url;
+    request.node = target.key();
+    request.url = target.url + m_request.url;
+    request.addresses = target.addresses;
+    request.mustNotBeLate |= isWriteOfCommand() && m_nodes.count() > 1; // Later commands may write to another node.
     if (m_token)
         request.fields.push_back("Authorization: Bearer " + *m_token);
     if (const std::string name = m_nodes.tokenName.value_or(""); !name.empty())
@@ -258,13 +332,25 @@ void NodeRequest::sendToNode(std::size_t node, HttpTransfer::Done done)
 
 void NodeRequest::sendAndReceive()
 {
-    if (m_request.patience && m_nodes.urls.size() > 1)
-        m_raceTimer.start(*m_request.patience + m_nodes.responseTime);
+    m_isProbing = false;
+    startRace();
     sendToNode(m_choice.node(), [this, sentAt = Clock::now()](HttpResponse response) {
         stopRace();
         if (m_request.patience)
             noteResponseTime(response, Clock::now() - sentAt);
-        receive(std::move(response));
+        if (response.status == 204 && response.cacheControl.empty())
+            confirmOrigin(response);
+        else
+            receive(std::move(response));
+    });
+}
+
+/// A response without a body has no other mark of a node than Cache-Control. If that is missing, it still comes from a
+/// node if a proxy removes this header from all responses.
+void NodeRequest::confirmOrigin(const HttpResponse &response)
+{
+    probe(m_choice.node(), "/livez", maxSearchTime, [this, response](const HttpResponse &other) {
+        receive(other.status == 200 && other.cacheControl.empty() ? response : response.asForeign());
     });
 }
 
@@ -276,27 +362,38 @@ void NodeRequest::noteResponseTime(const HttpResponse &response, Clock::duration
     m_nodes.responseTime = std::min(time, m_nodes.responseTime + *m_request.patience / 2);
 }
 
+void NodeRequest::startRace()
+{
+    if (m_nodes.count() > 1 && m_request.patience)
+        m_raceTimer.start(*m_request.patience + m_nodes.responseTime);
+    else if (m_nodes.count() > 1 && m_nodes.isCommand)
+        m_raceTimer.start(commandPatience);
+}
+
 /// Probes one more node while the response is overdue. The first is the node that has the request: if it wins the race,
 /// it is only waiting for its disk or its leader, and another node would do the same work again.
 void NodeRequest::extendRace()
 {
-    if (m_nodes.probeBudget == 0)
+    if (!racesAsCommand() && m_nodes.probeBudget == 0)
         return;
-    --m_nodes.probeBudget;
+    m_nodes.probeBudget -= racesAsCommand() ? 0 : 1;
     const std::size_t node = (m_choice.node() + m_racingNodes) % m_transfers.size();
     if (++m_racingNodes < m_transfers.size())
-        m_raceTimer.start(headStart);
+        m_raceTimer.start(racesAsCommand() && m_racingNodes == 1 ? commandHeadStart : headStart);
     if (node == m_choice.node()) {
         HttpRequest request = probeRequest(node, "/livez", m_request.timeout);
         request.node += "/livez"; // A pool of its own, so that the additional connection does not stay open.
         m_silentNodeProbe.send(std::move(request), [this](const HttpResponse &response) {
-            if (!hasFailed(response) || isProblemOfNode(response))
-                stopRace();
+            if (hasFailed(response) && !isProblemOfNode(response))
+                return;
+            stopRace();
+            if (racesAsCommand()) // The node may still freeze, long before the request times out.
+                startRace();
         });
     } else if (!m_choice.isTried(node)) {
         probe(node, "/livez", m_request.timeout, [this, node](const HttpResponse &response) {
-            if (!hasFailed(response) && !response.mayBeOutdated())
-                leaveSilentNode(node);
+            if (!hasFailed(response) && (!response.mayBeOutdated() || racesAsCommand()))
+                leaveSilentNode(node, response.mayBeOutdated());
         });
     }
 }
@@ -312,25 +409,31 @@ void NodeRequest::stopRace()
     }
 }
 
-void NodeRequest::leaveSilentNode(std::size_t next)
+void NodeRequest::leaveSilentNode(std::size_t next, bool isOutdated)
 {
+    if (m_request.consume && m_transfers[m_choice.node()].hasBegunResponse()) // A part of it may have been used.
+        return;
     cancel();
-    log(withoutPassword(m_nodes.urls[m_choice.node()]) + " does not respond, so " + withoutPassword(m_nodes.urls[next])
-        + " is tried.");
-    m_failures.isRepeated = true;
+    log(nameOf(m_choice.node()) + " does not respond, so " + nameOf(next) + " is tried.");
+    m_failures.isRepeated |= !m_isProbing;
+    m_failures.errors += (m_failures.errors.empty() ? "" : "; ") + nameOf(m_choice.node()) + ": It does not respond";
     ++m_failures.count;
     m_choice.select(next);
-    sendAndReceive();
+    if (isOutdated)
+        tryNode();
+    else
+        sendAndReceive();
 }
 
 void NodeRequest::receive(HttpResponse response)
 {
+    m_failures.isRepeated |= response.isRepeated;
     if (retryForToken(response))
         return;
     if (hasFailed(response) && response.isFinal) {
         if (!response.hasUnreadableFile)
-            response.error = "The response of " + withoutPassword(m_nodes.urls[m_choice.node()])
-                + describeProxy(m_nodes.urls[m_choice.node()]) + " was interrupted: " + response.error + '.';
+            response.error = "The response of " + nameOf(m_choice.node())
+                + describeProxy(m_nodes.target(m_choice.node()).url) + " was interrupted: " + response.error + '.';
         finish(std::move(response));
     } else if (hasFailed(response) || isTooStale(response) || response.status == 401
                || (isConfigPath(m_request.url) && isUnknownRoute(response))) { // Compat(0.1.0): No /config there.
@@ -368,7 +471,12 @@ bool NodeRequest::retryForToken(const HttpResponse &response)
 /// Goes on with the next node after a failure.
 void NodeRequest::skipNode(HttpResponse response)
 {
-    const std::string &url = m_nodes.urls[m_choice.node()];
+    const NodeTarget target = m_nodes.target(m_choice.node());
+    if (hasFailed(response)) // The node may have moved, or may have been replaced.
+        m_nodes.names.refresh();
+    if (response.isForeign && m_nodes.localAddress.empty())
+        m_nodes.localAddress = response.localAddress;
+    m_failures.hasForeignResponse |= response.isForeign && !isUnavailable(response);
     const bool isOld = isUnknownRoute(response); // Compat(0.1.0): These nodes know no configuration files.
     const bool isStale = isTooStale(response);
     if (isOld || isStale || (hasFailed(response) && isProblemOfNode(response)))
@@ -377,7 +485,7 @@ void NodeRequest::skipNode(HttpResponse response)
         response.error = outdatedText("It", Freshness::Stale)
             + ", so this command cannot compare with its data. Name another node in --node, or check the disk.";
     }
-    m_failures.errors += (m_failures.errors.empty() ? "" : "; ") + withoutPassword(url) + describeProxy(url) + ": "
+    m_failures.errors += (m_failures.errors.empty() ? "" : "; ") + target.name() + describeProxy(target.url) + ": "
         + (isOld ? "too old" : problemOf(response));
     ++m_failures.count;
     if (response.status == 401 && ++m_failures.refusals == 1)
@@ -403,8 +511,7 @@ void NodeRequest::awaitStaleNode()
             sendAndReceive();
         } else if (hasProblemType(response, "starting") && Clock::now() < end) {
             if (isFirst)
-                log("Waiting for " + withoutPassword(m_nodes.urls[m_choice.node()])
-                    + " to catch up with the other nodes.");
+                log("Waiting for " + nameOf(m_choice.node()) + " to catch up with the other nodes.");
             m_catchUpTimer.start(catchUpInterval);
         } else {
             fail();
@@ -420,7 +527,9 @@ void NodeRequest::fail()
     if (m_failures.refusal) {
         result = *std::move(m_failures.refusal);
         result.hint = m_nodes.tokenHint();
-        if (m_failures.refusals == m_nodes.urls.size()) {
+        if (result.isForeign)
+            result.error += ". A proxy in front of the node may have refused the request. " + result.hint;
+        if (m_failures.refusals == m_nodes.count()) {
             m_nodes.refusedToken = m_token;
             m_nodes.refusedUntil = Clock::now() + 30s + randomDelay(30s);
         }
@@ -433,6 +542,10 @@ void NodeRequest::fail()
         result.error
             = (m_failures.kind == Failures::Kind::Unavailable ? "No node is available (" : "Cannot reach any node (")
             + m_failures.errors + ").";
+        if (m_failures.hasForeignResponse)
+            result.error += " Check --node, and any proxy in front of the node.";
+        if (m_failures.isRepeated && isWriteOfCommand())
+            result.error += " The write may have been stored, so check that before you repeat the command.";
     }
     finish(std::move(result));
 }
@@ -466,8 +579,8 @@ void NodeRequest::searchBetterNode()
                 return giveUpIfLast();
             const NodeChoice::Outdated &outdated = m_choice.outdated();
             if (m_nodes.freshness == Freshness::Current && m_nodes.current != node)
-                log(outdatedText(m_nodes.urls[outdated.node], freshnessOf(outdated.response)) + ", so "
-                    + withoutPassword(m_nodes.urls[node]) + " is tried.");
+                log(outdatedText(nameOf(outdated.node), freshnessOf(outdated.response)) + ", so " + nameOf(node)
+                    + " is tried.");
             m_nodes.current = node;
             m_choice.select(node);
             sendAndReceive();
@@ -498,22 +611,24 @@ void NodeRequest::useOutdatedNode()
 
 void NodeRequest::accept(HttpResponse response)
 {
-    const std::string &url = m_nodes.urls[m_choice.node()];
-    const std::string proxy = describeProxy(url);
+    const std::string node = nameOf(m_choice.node());
     if (hasProblemType(response, "bad-syntax") && isConfigPath(m_request.url))
         response.hint = "With nesoi, use --format.";
-    else if (response.status >= 300 && !proxy.empty() && !isProblemOfNode(response))
-        response.hint = "The request went" + proxy + '.';
     m_nodes.localAddress = response.localAddress;
     const Freshness freshness = freshnessOf(response);
     const Freshness earlier = std::exchange(m_nodes.freshness, freshness);
     if (freshness != earlier)
         m_nodes.linkBackAt.reset();
     if (freshness != earlier && freshness == Freshness::Current)
-        log(withoutPassword(url) + " is now in use, and it is not " + describe(earlier) + '.');
+        log(node + " is now in use, and it is not " + describe(earlier) + '.');
     else if (freshness != earlier)
-        log("Warning: " + outdatedText(url, freshness) + ". Its data may be out of date"
+        log("Warning: " + outdatedText(node, freshness) + ". Its data may be out of date"
             + (response.isStale ? "." : ", and changes reach the other nodes only later."));
+    if (response.isDecidedAlone && response.status / 100 == 2 && isWriteOfCommand()
+        && !std::exchange(m_nodes.hasWarnedOfLeader, true))
+        log("Warning: " + node
+            + " could not ask the leader, and has decided this write alone. It may overwrite a "
+              "change on another node, or be overwritten. See `nesoi status`.");
     finish(std::move(response));
 }
 
@@ -521,7 +636,8 @@ void NodeRequest::finish(HttpResponse response)
 {
     if (m_choice.node() != m_choice.first()) // Otherwise another request may have chosen a better node meanwhile.
         m_nodes.current = m_choice.node();
-    m_loop.keepConnectionsTo(m_nodes.urls[m_nodes.current]);
+    m_loop.keepConnectionsTo(m_nodes.target(m_nodes.current).key());
+    m_nodes.hasResponded = response.status != 0;
     response.isRepeated = m_failures.isRepeated;
     response.failedNodes = m_failures.count;
     const HttpTransfer::Done done = std::exchange(m_done, {}); // It may send the next request.
@@ -551,8 +667,8 @@ HttpResponse sendToNodesInTurn(EventLoop &loop, Nodes &nodes, const HttpRequest 
                                bool (*needsOtherNode)(const HttpResponse &))
 {
     HttpResponse response = sendAndWait(loop, nodes, request);
-    for (std::size_t tried = 1; tried < nodes.urls.size() && needsOtherNode(response); ++tried) {
-        nodes.current = (nodes.current + 1) % nodes.urls.size();
+    for (std::size_t tried = 1; tried < nodes.count() && needsOtherNode(response); ++tried) {
+        nodes.current = (nodes.current + 1) % nodes.count();
         response = sendAndWait(loop, nodes, request);
     }
     return response;

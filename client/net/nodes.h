@@ -9,6 +9,7 @@
 #include "net/followedcontext.h"
 #include "net/login.h"
 #include "net/nodechoice.h"
+#include "net/nodenames.h"
 
 #include <cstddef>
 #include <deque>
@@ -26,7 +27,12 @@ enum class Freshness { Current, CutOff, Stale };
 
 /// The nodes of a cluster, and how to reach them.
 struct Nodes {
-    std::vector<std::string> urls; ///< Such as "http://127.0.0.1:6553"; at least one. It may grow at any request.
+    std::vector<std::string> urls; ///< As they were given, such as "http://127.0.0.1:6553"; at least one
+    NodeNames names;
+    /// The nodes that the URLs lead to. Indexes of nodes refer to this list, which may grow at any request.
+    std::vector<NodeTarget> targets;
+    bool hasFixedTargets = false;
+    bool isCommand = true; ///< False for a client that keeps running
     std::string spreadKey; ///< For spreadOverNodes(); empty if the URLs keep their order
     FollowedContext contextFile;
     CredentialFile tokenFile; ///< Read for each request, so that a new token needs no restart
@@ -39,6 +45,7 @@ struct Nodes {
     /// --emergency: each write passes a policy. A stale node is then used like one that is cut off.
     bool isEmergency = false;
     std::size_t current = 0; ///< Index of the node that gets the next request
+    bool hasResponded = false; ///< A node has responded to the last request.
     std::string localAddress; ///< The address of this machine when a node responded last
     Clock::time_point nextSearch; ///< Until then, a node that is cut off or stale is used without a search.
     std::optional<Clock::time_point> linkBackAt; ///< When a search has succeeded after the use of a cut-off node
@@ -51,7 +58,14 @@ struct Nodes {
     /// All nodes have refused this token. For a while, only one is asked, because each of the others costs a handshake.
     std::optional<std::string> refusedToken;
     Clock::time_point refusedUntil;
+    bool hasWarnedOfLeader = false;
 
+    /// Follows changes of the URLs, and of the addresses of their names.
+    void updateTargets();
+    [[nodiscard]] std::size_t count() const { return targets.empty() ? urls.size() : targets.size(); }
+    [[nodiscard]] NodeTarget target(std::size_t node) const;
+    /// Returns a copy that uses no other node.
+    [[nodiscard]] Nodes only(std::size_t node) const;
     /// isRefused: a node has just refused the last one.
     [[nodiscard]] std::optional<std::string> currentToken(bool isRefused = false);
     /// Returns a sentence that says what to do if a node refuses the token.
@@ -89,8 +103,8 @@ bool hasProblemType(const HttpResponse &response, ProblemName type);
 /// most writes, waits until GET /livez has shown the state of its node. A request that needs current data, and finds
 /// no node that has it, waits for one that is catching up.
 ///
-/// A request with HttpRequest::patience leaves a silent node before its timeout, but only for a node that has
-/// responded.
+/// A request of a command, or one with HttpRequest::patience, leaves a silent node before its timeout, but only for a
+/// node that has responded.
 class NodeRequest
 {
 public:
@@ -115,9 +129,12 @@ private:
         std::optional<HttpResponse> refusal{}; ///< The first response with the status 401
         std::size_t refusals = 0;
         bool isRepeated = false; ///< HttpResponse::isRepeated
+        bool hasForeignResponse = false;
     };
 
-    void prepare(HttpRequest request);
+    void prepare(HttpRequest request, std::function<void()> begin);
+    void awaitAddresses();
+    [[nodiscard]] std::string nameOf(std::size_t node) const { return m_nodes.target(node).name(); }
     void proceed(NodeChoice::Step step);
     void tryNode();
     [[nodiscard]] HttpRequest probeRequest(std::size_t node, const char *path, std::chrono::milliseconds timeout) const;
@@ -125,9 +142,11 @@ private:
     void sendToNode(std::size_t node, HttpTransfer::Done done);
     void sendAndReceive();
     void noteResponseTime(const HttpResponse &response, Clock::duration time);
+    void startRace();
     void extendRace();
     void stopRace();
-    void leaveSilentNode(std::size_t next);
+    void leaveSilentNode(std::size_t next, bool isOutdated);
+    void confirmOrigin(const HttpResponse &response);
     void receive(HttpResponse response);
     bool retryForToken(const HttpResponse &response);
     void skipNode(HttpResponse response);
@@ -140,6 +159,9 @@ private:
     void accept(HttpResponse response);
     void finish(HttpResponse response);
     [[nodiscard]] bool canBeRepeated() const;
+    [[nodiscard]] bool isWriteOfCommand() const;
+    /// The heartbeats of a fleet must leave a node sooner than a command, and must probe less.
+    [[nodiscard]] bool racesAsCommand() const { return m_nodes.isCommand && !m_request.patience; }
     [[nodiscard]] bool isTooStale(const HttpResponse &response) const;
 
     EventLoop &m_loop;
@@ -152,6 +174,10 @@ private:
     NodeChoice m_choice{1, 0};
     Failures m_failures;
     std::optional<Clock::time_point> m_catchUpEnd; ///< Set once the request has begun to wait for a stale node
+    std::function<void()> m_begin; ///< Sends the request once the addresses are known
+    Clock::time_point m_preparedAt;
+    Timer m_lookupTimer;
+    bool m_isProbing = false; ///< The chosen node has only got a probe.
     Timer m_catchUpTimer;
     Timer m_failoverTimer;
     Timer m_raceTimer;

@@ -4,7 +4,6 @@
 #include "net/orderedwatch.h"
 #include "base/document.h"
 #include "base/output.h"
-#include "base/proxy.h"
 
 #include <chrono>
 #include <utility>
@@ -141,11 +140,11 @@ void OrderedWatch::startRound()
 
 void OrderedWatch::askNextNode()
 {
-    if (m_round.askedNodes == m_nodes.urls.size()) {
+    if (m_round.askedNodes == m_nodes.count()) {
         finishRound();
         return;
     }
-    const std::size_t node = (m_round.firstNode + m_round.askedNodes++) % m_nodes.urls.size();
+    const std::size_t node = (m_round.firstNode + m_round.askedNodes++) % m_nodes.count();
     // The state is read afterwards, because the node may receive the version while this request waits.
     m_request.sendTo(node, requestFor(m_position.seenPath()), [this, node](const HttpResponse &seen) {
         const bool hasSeen = showsState(seen);
@@ -160,9 +159,10 @@ void OrderedWatch::askNextNode()
 
 void OrderedWatch::receiveInRound(std::size_t node, const HttpResponse &response, bool hasSeenNewest)
 {
-    const std::string url = withoutPassword(m_nodes.urls[node]);
+    const NodeTarget target = m_nodes.target(node);
+    const std::string url = target.name();
     if (!showsState(response)) {
-        m_round.obstacle = url + (response.status == 0 ? " does not respond" : " refuses the request");
+        m_round.obstacles[target.url] = url + (response.status == 0 ? " does not respond" : " refuses the request");
         askNextNode();
         return;
     }
@@ -182,7 +182,9 @@ void OrderedWatch::receiveInRound(std::size_t node, const HttpResponse &response
         return;
     }
     if (response.mayBeOutdated())
-        m_round.obstacle = url + " is " + describe(freshnessOf(response));
+        m_round.obstacles[target.url] = url + " is " + describe(freshnessOf(response));
+    else
+        m_round.currentUrls.insert(target.url);
     if (isOlder && m_round.olderNode.empty())
         m_round.olderNode = url;
     if (isOlder && (!m_round.older || newestVersion(members) > m_round.olderVersion)) {
@@ -200,10 +202,12 @@ void OrderedWatch::finishRound()
     }
     const std::string delay = std::to_string(olderVersionDelay.count()) + " s";
     m_roundTimer.start(roundInterval - randomDelay(roundInterval / 2));
-    if (!m_round.obstacle.empty()) {
+    for (const std::string &url : m_round.currentUrls)
+        m_round.obstacles.erase(url);
+    if (!m_round.obstacles.empty()) {
         m_olderSince.reset();
-        logOnce(m_round.olderNode + " has an older version of " + m_path + ". It is not used while " + m_round.obstacle
-                + ". To use it anyway, write it again.");
+        logOnce(m_round.olderNode + " has an older version of " + m_path + ". It is not used while "
+                + m_round.obstacles.begin()->second + ". To use it anyway, write it again.");
         if (m_blocked)
             m_blocked();
     } else if (!m_olderSince) {
@@ -242,11 +246,11 @@ void OrderedWatch::scheduleCheck()
 /// earlier release and its disk is full.
 void OrderedWatch::checkOtherNode()
 {
-    if (m_nodes.urls.size() == 1 || !m_position.isSingleResource())
+    if (m_nodes.count() == 1 || !m_position.isSingleResource())
         return;
     scheduleCheck();
     do
-        m_checkedNode = (m_checkedNode + 1) % m_nodes.urls.size();
+        m_checkedNode = (m_checkedNode + 1) % m_nodes.count();
     while (m_checkedNode == m_nodes.current);
     HttpRequest request = requestFor(m_watch.withQuery(m_path));
     if (m_etag && !m_etag->empty())
@@ -255,7 +259,7 @@ void OrderedWatch::checkOtherNode()
         const MemberVersions members = m_position.versionsIn(response);
         if (response.mayBeOutdated() || !m_position.isLater(members))
             return;
-        log(withoutPassword(m_nodes.urls[m_checkedNode]) + " has a later version of " + m_path + ", so it is used.");
+        log(m_nodes.target(m_checkedNode).name() + " has a later version of " + m_path + ", so it is used.");
         m_nodes.current = m_checkedNode;
         passOn(m_checkedNode, response, members);
         resume();

@@ -9,7 +9,9 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -54,7 +56,9 @@ private:
         std::string olderNode{}; ///< The first one with an older state
         std::optional<HttpResponse> older{}; ///< The newest of the older states
         std::string olderVersion{};
-        std::string obstacle{}; ///< Why an older state cannot be used, as a part of a sentence
+        /// For each URL, why an older state cannot be used, as a part of a sentence
+        std::map<std::string, std::string> obstacles{};
+        std::set<std::string> currentUrls{}; ///< One address of a name is enough, because DNS may list lost nodes.
     };
 
     void receive(const HttpResponse &response);

@@ -3,21 +3,12 @@
 
 #include "net/preferrednode.h"
 #include "base/output.h"
-#include "base/proxy.h"
 
-#include <algorithm>
 #include <chrono>
-#include <functional>
 #include <utility>
 
 namespace nesoi::client
 {
-
-void spreadOverNodes(std::vector<std::string> &urls, const std::string &instance)
-{
-    const auto weight = [&instance](const std::string &url) { return std::hash<std::string>()(instance + ' ' + url); };
-    std::ranges::sort(urls, {}, weight);
-}
 
 PreferredNode::PreferredNode(EventLoop &loop, Nodes &nodes, Clock::duration interval)
     : m_nodes(nodes)
@@ -44,7 +35,7 @@ void PreferredNode::check(std::size_t node)
     request.timeout = std::chrono::seconds(3);
     m_request.sendTo(node, std::move(request), [this, node](const HttpResponse &response) {
         if (response.status == 200 && !response.mayBeOutdated() && node < m_nodes.current) {
-            log(withoutPassword(m_nodes.urls[node]) + " is ready, so it is used again.");
+            log(m_nodes.target(node).name() + " is ready, so it is used again.");
             m_nodes.current = node;
         }
         check(node + 1);

@@ -7,15 +7,9 @@
 #include "net/nodes.h"
 
 #include <cstddef>
-#include <string>
-#include <vector>
 
 namespace nesoi::client
 {
-
-/// Sorts the URLs of nodes into the order of one instance (rendezvous hashing). So a fleet is spread evenly, and so
-/// are the instances of a node that fails. A new node takes over only its own share.
-void spreadOverNodes(std::vector<std::string> &urls, const std::string &instance);
 
 /// Brings a client back to an earlier node of its list once that node is ready again.
 class PreferredNode

@@ -7,7 +7,6 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "base/pins.h"
-#include "base/proxy.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/patches/patches.h"
 #include "net/refusal.h"
@@ -109,7 +108,7 @@ int reportRolloutRefusal(HttpResponse response, const Nodes &nodes, bool printsJ
     if (!newOptions.empty() && (isOldNode || problem.is("old-member"))) {
         if (isOldNode)
             response.error
-                = "This needs a newer nesoid on all nodes: upgrade " + withoutPassword(nodes.urls[nodes.current]) + '.';
+                = "This needs a newer nesoid on all nodes: upgrade " + nodes.target(nodes.current).name() + '.';
         advice = "Until then, leave out " + newOptions + '.';
     } else if (!problem.facts.parameter.empty()) {
         response.error

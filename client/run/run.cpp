@@ -16,6 +16,7 @@ int run(Nodes nodes, RunOptions options)
 {
     reserveStandardDescriptors();
     removeAbandonedCacheFiles();
+    nodes.isCommand = false;
     if (options.spreads) {
         nodes.spreadKey = options.host ? options.host->path() : options.instance.host;
         spreadOverNodes(nodes.urls, nodes.spreadKey);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "net/preferrednode.h"
+#include "net/sparenodes.h"
 #include "run/applicationset.h"
 #include "run/host/rolloutreporter.h"
 #include "run/reloader.h"
@@ -80,6 +81,7 @@ private:
     void carryOut(const Controller::Plan &plan);
 
     std::optional<PreferredNode> m_preferredNode;
+    SpareNodes m_spareNodes{m_loop, m_nodes};
     std::optional<HostsTurnWatch> m_hostsTurn;
     Timer m_nextStep;
 };

@@ -8,7 +8,6 @@
 #include "base/membersplitter.h"
 #include "base/output.h"
 #include "base/progress.h"
-#include "base/proxy.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
@@ -198,8 +197,7 @@ bool isOldNode(EventLoop &loop, Nodes nodes)
 {
     HttpRequest request;
     request.url = "/restore";
-    nodes.urls = {nodes.urls[nodes.current]};
-    nodes.current = 0;
+    nodes = nodes.only(nodes.current);
     return isUnknownRoute(sendAndWait(loop, nodes, std::move(request)));
 }
 
@@ -261,7 +259,7 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
     // Compat(0.1.0): These nodes cannot restore, and limit the size of an import.
     if ((response.status == 404 || response.status == 413) && isOldNode(loop, nodes)) {
         attempt.allowsNextNode = true;
-        const std::string node = "The node " + withoutPassword(nodes.urls[nodes.current]);
+        const std::string node = "The node " + nodes.target(nodes.current).name();
         if (upload.target.starts_with("/restore"))
             response.error = node + " is too old to restore a backup. Upgrade nesoid.";
         else
@@ -304,9 +302,9 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
         }
         const bool needsRepeatHint = mayHaveWritten || attempt.needsRepeatHint;
         mayHaveWritten |= attempt.mayHaveWritten;
-        if (attempt.allowsNextNode && triedNodes < nodes.urls.size()) {
+        if (attempt.allowsNextNode && triedNodes < nodes.count()) {
             log(problemOf(response) + " The next node is tried.");
-            nodes.current = (nodes.current + 1) % nodes.urls.size();
+            nodes.current = (nodes.current + 1) % nodes.count();
             continue;
         }
         logWarnings(response.warnings);

@@ -4,7 +4,7 @@
 #include "base/document.h"
 #include "common/api/rollouts/candidaterule.h"
 #include "common/api/rollouts/rolloutpart.h"
-#include "net/preferrednode.h"
+#include "net/nodenames.h"
 
 #include <QTest>
 

@@ -58,20 +58,21 @@ def is_running(pid: int) -> bool:
 class Node:
     """A nesoid that can be killed and started again."""
 
-    def __init__(self, program: Path, folder: Path, options: list[str]):
-        self.port = free_port()
+    def __init__(self, program: Path, folder: Path, options: list[str], ip: str = "127.0.0.1", port: int = 0):
+        self.ip = ip
+        self.port = port or free_port()
         self.certificate: Path | None = None
         self.has_expired_certificate = False
         self.token: str | None = None
         self.data_file = folder / f"{self.port}.db"
-        self._command = [program, "--address", "127.0.0.1", "--port", str(self.port),
+        self._command = [program, "--address", ip, "--port", str(self.port),
                          "--data-file", self.data_file, *options]
         self._log = folder / f"{self.port}.log"
         self._process: subprocess.Popen | None = None
 
     @property
     def url(self) -> str:
-        return f"{'https' if self.certificate else 'http'}://127.0.0.1:{self.port}"
+        return f"{'https' if self.certificate else 'http'}://{self.ip}:{self.port}"
 
     def start(self, path: str = "/readyz", options: Sequence[str] = (),
               environment: Mapping[str, str] | None = None, wrapper: Sequence[str] = ()) -> None:
@@ -105,9 +106,9 @@ class Node:
             context = ssl.create_default_context(cafile=self.certificate)
             if self.has_expired_certificate:
                 context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-            connection = http.client.HTTPSConnection("127.0.0.1", self.port, timeout=LIMIT, context=context)
+            connection = http.client.HTTPSConnection(self.ip, self.port, timeout=LIMIT, context=context)
         else:
-            connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=LIMIT)
+            connection = http.client.HTTPConnection(self.ip, self.port, timeout=LIMIT)
         try:
             fields = {"Authorization": f"Bearer {self.token}"} if self.token else {}
             connection.request(method, path, None if document is None else json.dumps(document), fields)

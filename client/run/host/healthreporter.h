@@ -63,7 +63,7 @@ private:
     Clock::duration m_failurePause{}; ///< Between two reports that differ only in their words
     Clock::time_point m_startedAt = Clock::now();
     Clock::time_point m_sentAt;
-    std::size_t m_sentTo = 0; ///< Index in Nodes::urls
+    std::size_t m_sentTo = 0; ///< Index in Nodes::targets
     NodeRequest m_request;
     Timer m_timer;
 };

@@ -328,10 +328,10 @@ void Registration::sendHeartbeat()
     if (m_nodes.localAddress.empty()) { // No node has responded yet.
         request.url = "/livez";
         m_request.send(std::move(request), [this](const HttpResponse &response) {
-            if (response.status == 0)
-                logProblem(response.error + " The host " + m_path + " is not registered yet.");
-            else if (!m_nodes.localAddress.empty() && m_checkTimer.isActive())
+            if (!m_nodes.localAddress.empty() && m_checkTimer.isActive())
                 m_checkTimer.start(0s);
+            else if (response.status == 0)
+                logProblem(response.error + " The host " + m_path + " is not registered yet.");
         });
         return;
     }
@@ -524,7 +524,7 @@ void Registration::sendDeletion()
     HttpRequest request = makeRequest();
     request.method = "DELETE";
     // A late deletion could remove the host of a restarted program. But a single node has no other way to get it.
-    request.mustNotBeLate = m_nodes.urls.size() > 1;
+    request.mustNotBeLate = m_nodes.count() > 1;
     if (!m_etag.empty()) {
         request.fields.push_back("If-Match: " + m_etag);
     } else if (m_writtenAt.empty()) { // No heartbeat has succeeded.

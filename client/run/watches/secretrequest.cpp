@@ -92,9 +92,9 @@ void SecretRequest::receive(const HttpResponse &response)
         return m_pending.empty() ? finish(std::move(m_values)) : requestNextPart();
     if (SecretFailure failure = failureOfSecrets(response, m_part); m_failedNodes == 0 || failure.kind > m_failure.kind)
         m_failure = std::move(failure);
-    if (++m_failedNodes == m_nodes.urls.size() || m_failure.kind > SecretFailure::Kind::Doubtful)
+    if (++m_failedNodes == m_nodes.count() || m_failure.kind > SecretFailure::Kind::Doubtful)
         return finish(m_failure);
-    m_node = (m_node + 1) % m_nodes.urls.size();
+    m_node = (m_node + 1) % m_nodes.count();
     askNode();
 }
 

@@ -56,7 +56,7 @@ private:
     SecretPins m_pending;
     SecretPins m_part; ///< In flight
     SecretValues m_values;
-    std::size_t m_node = 0; ///< Index in Nodes::urls
+    std::size_t m_node = 0; ///< Index in Nodes::targets
     std::size_t m_failedNodes = 0; ///< For this part
     SecretFailure m_failure;
 };

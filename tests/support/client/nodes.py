@@ -46,7 +46,8 @@ class OldNode(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.send_response_only(404)
         self.end_headers()
-        self.wfile.write(b'{"detail": "Nothing is here; the paths are /app/NAME", "status": 404}')
+        self.wfile.write(b'{"detail": "Nothing is here; the paths are /app/NAME", "status": 404, '
+                         b'"type": "urn:nesoi:problem:not-found"}')
 
     do_PUT = do_GET
 
