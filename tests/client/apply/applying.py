@@ -81,7 +81,8 @@ class FolderTest(ClientTest):
                 connection.close()
                 if not (is_write and path == loses):
                     self.send_response_only(response.status)
-                    self.send_header("ETag", response.getheader("ETag", ""))
+                    for name in "ETag", "Content-Type":
+                        self.send_header(name, response.getheader(name, ""))
                     self.end_headers()
                     self.wfile.write(text)
 

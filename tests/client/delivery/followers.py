@@ -34,7 +34,7 @@ class Recorder(http.server.BaseHTTPRequestHandler):
                 text = self.server.wrong_responses.pop()
             self.server.responses.append((self.path, response.status, text))
             self.send_response_only(response.status)
-            for name in {"ETag", "Content-Type"} & set(response.headers):
+            for name in {"ETag", "Content-Type", "Cache-Control"} & set(response.headers):
                 self.send_header(name, response.headers[name])
             self.end_headers()
             self.wfile.write(text)

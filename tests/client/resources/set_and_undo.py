@@ -76,6 +76,7 @@ class Setting(ChangeTest):
                 self.rfile.read(int(self.headers["Content-Length"]))
                 self.send_response_only(405)
                 self.end_headers()
+                self.wfile.write(b'{"type": "urn:nesoi:problem:method-not-allowed"}')
 
         self.node.put(SHOP, {"config": {}})
         self.assertIn("Upgrade nesoid", self.expect(1, "set", SHOP, "a=1", "--node", self.start_proxy(OldNode)).stderr)

@@ -78,8 +78,9 @@ class Candidates(CandidateTest):
 
     def test_an_old_node_and_a_refused_token_cause_few_requests_and_no_message(self):
         relay = self.use_relay()
-        for status in (404, 403):
-            relay.respond_itself(ROLLOUT, (status, b'{"detail": "Nothing is here."}'))
+        for status, kind in (404, b"not-found"), (403, b"forbidden"):
+            problem = b'{"type": "urn:nesoi:problem:%s", "detail": "Nothing is here."}' % kind
+            relay.respond_itself(ROLLOUT, (status, problem))
             relay.counts.clear()
             client = self.run_shop("")
             relay.await_request(SHOP, 2)

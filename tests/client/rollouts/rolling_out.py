@@ -217,6 +217,7 @@ class RolloutFailures(RolloutTest):
                 if self.path != ROLLOUT or not earlier:
                     return super().do_GET()
                 self.send_response_only(200)
+                self.send_header("Content-Type", "application/json")
                 self.end_headers()
                 self.wfile.write(earlier.pop())
 

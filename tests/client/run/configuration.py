@@ -215,6 +215,8 @@ class Configuration(ClientTest):
                 count += 1
                 self.send_response(200)
                 self.send_header("Content-Length", str(len(body)))
+                self.send_header("Content-Type", "application/json")
+                self.send_header("Cache-Control", "no-cache")
                 self.send_header("ETag", f'"{count}"')
                 self.end_headers()
                 try:

@@ -83,7 +83,7 @@ class InstanceStates(StateTest):
         relay = self.use_relay()
         client = self.start("nesoi run --srv shop/web1 --ttl 1 --check-command false -- sleep 600")
         self.await_instance("unhealthy", "exit code 1")
-        relay.respond_itself(HEALTH, (400, b""))
+        relay.respond_itself(HEALTH, (400, b'{"type": "urn:nesoi:problem:bad-name"}'))
         before = relay.counts[HEALTH]
         client.stop()
         self.assertEqual(relay.counts[HEALTH], before + 2)

@@ -97,7 +97,7 @@ class TokenRenewal(TokenTest):
             def do_DELETE(self):
                 seen.append(self.headers["Authorization"].removeprefix("Bearer "))
                 token.write_text(large)
-                self.respond(401, {"detail": "The JWT has expired."})
+                self.respond(401, {"type": "urn:nesoi:problem:unauthorized", "detail": "The JWT has expired."})
 
         result = self.call(None, "--node", self.serve(Node), "--token-file", token, "delete", "/srv/shop/web1")
         self.assertEqual((result.returncode, seen), (1, ["ey.old.jwt", large]))

@@ -137,7 +137,8 @@ class Offers(CompletionTest):
 
         class NoNode(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
-                self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n" + body)
+                self.wfile.write(b"HTTP/1.0 200 OK\r\nContent-Type: application/json\r\nCache-Control: no-cache\r\n\r\n"
+                                 + body)
         server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), NoNode))
         threading.Thread(target=server.serve_forever, daemon=True).start()
         self.addCleanup(server.shutdown)

@@ -65,6 +65,8 @@ class RelayHandler(http.server.BaseHTTPRequestHandler):
                     response = node.getresponse()
                     status, text, tag = response.status, response.read(), response.getheader("ETag")
         self.send_response(status)
+        self.send_header("Content-Type", "application/json")
+        self.send_header("Cache-Control", "no-cache")
         if tag:
             self.send_header("ETag", tag)
         self.end_headers()

@@ -23,7 +23,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def begin(self, status: int, **fields: object) -> None:
         self.send_response_only(status)
-        for name, value in fields.items():
+        for name, value in ({"Content_Type": "application/json", "Cache_Control": "no-cache"} | fields).items():
             self.send_header(name.replace("_", "-"), str(value))
         self.end_headers()
 
@@ -45,11 +45,13 @@ class TransferTest(ClientTest):
         def respond(request):
             if len(request.body) > 1 << 20:
                 request.begin(413)
-                request.wfile.write(b'{"detail": "A request\'s body may hold at most 1048576 bytes: send less."}')
+                request.wfile.write(b'{"type": "urn:nesoi:problem:too-large", '
+                                    b'"detail": "A request\'s body may hold at most 1048576 bytes: send less."}')
             elif request.path.startswith("/import"):
                 request.begin(200, Content_Type="application/json", Nesoi_Warning="take care")
                 request.wfile.write(b'{\n  "/app/a": "created",\n  "/app/b": "replaced"\n}\n')
             else:
                 request.begin(404)
-                request.wfile.write(b'{"detail": "Nothing is here; applications are below /app"}')
+                request.wfile.write(b'{"type": "urn:nesoi:problem:not-found", '
+                                    b'"detail": "Nothing is here; applications are below /app"}')
         return self.serve(respond)
