@@ -185,7 +185,11 @@ void Ledger::setRollout(std::string base, SharedOffer candidate)
         return candidate && entry.isCandidate() && entry.offer->version() == candidate->version()
             && (entry.offer == candidate || hasFailed(entry.state()));
     });
-    if (candidate && !m_offered) {
+    // Only the last refusal is kept. After a restart, a node that is behind may still offer an earlier candidate.
+    const auto isLaterRefusal = [&candidate](const Entry &entry) {
+        return entry.state() == OldRefusal && entry.offer->version() > candidate->version();
+    };
+    if (candidate && !m_offered && !findLast(isLaterRefusal)) {
         m_offered = &m_entries.emplace_back(std::move(candidate), Unverified, VersionOrigin::Rollout);
         if (const Offer &offer = *m_offered->offer; !offer.failure.empty())
             fail(*m_offered, FailsFinally, {offer.failureCause, offer.failure});

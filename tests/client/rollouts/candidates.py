@@ -9,7 +9,7 @@ import os
 import signal
 import threading
 
-from support.client.candidates import ROLLOUT, CandidateTest
+from support.client.candidates import HOST, ROLLOUT, CandidateTest
 from support.client.running import SHOP, put_file
 from support.needs import needs
 from support.patience import eventually
@@ -124,6 +124,27 @@ class FailingCandidates(CandidateTest):
         self.assertEqual(self.await_state("taken-back")["failure"]["detail"], "The program exited with exit code 0.")
         self.assertEqual(self.await_state("taken-back")["failure"]["exit_code"], "0")
         self.assertEqual(self.await_event("started", 2)["variables"], {"SHOP_PORT": "80"})
+
+    def test_a_node_that_is_behind_cannot_bring_back_an_earlier_refused_candidate_after_a_restart(self):
+        relay = self.use_relay()
+        relay.respond_itself(ROLLOUT, UNCHANGED)
+        start = "--on-change restart", "cat shop.json >>tried; grep -q '[23]' shop.json && exit 1"
+        client = self.run_shop(*start)
+        parts = []
+        for content in (b"2\n", b"3\n"):  # The instance sees neither rollback.
+            version = self.roll_out(content)
+            eventually("it has its turn", lambda: self.node.get(f"{ROLLOUT}?for={HOST}")["may_try"])
+            parts.append(self.node.request("GET", f"{ROLLOUT}?for={HOST}"))
+            relay.respond_itself(ROLLOUT, parts[-1])
+            self.await_refusal(version, "exit")
+            self.await_state("taken-back")
+        client.stop()
+        relay.respond_itself(ROLLOUT, parts[0])
+        self.run_shop(*start)
+        relay.await_request(ROLLOUT, 3)
+        relay.responses.clear()
+        self.await_using(self.roll_out(b"4\n"))
+        self.assertEqual([line for line in (self.folder / "tried").read_text().split() if line != "1"], ["2", "3", "4"])
 
     def test_going_back_needs_no_node_and_happens_once(self):
         client = self.run_shop("--on-change HUP --splay 0.1")
