@@ -62,7 +62,8 @@ class HiddenParts(SchemaTest):
                                          ("PUT", SHOP, shop(0, config=[number])),
                                          ("POST", "/import", export_of({SHOP: shop(0, config=number)}))):
                 response = self.ask(200, method, target, body, token=client)
-                self.assertEqual("Nesoi-Warning" in response.fields, client is None, target)
+                warnings = json.loads(response.fields.get("Nesoi-Warning-Fields", "[]"))
+                self.assertEqual(any(one["kind"] != "no-keys" for one in warnings), client is None, target)
 
     def test_a_hidden_candidate_is_not_checked(self) -> None:
         self.ask(201, "POST", f"{ROLLOUT}?timeout=600", {"pool": 50})
