@@ -243,7 +243,7 @@ class Tokens(TokenTest):
         class OldNode(JsonHandler):
             def do_GET(self):
                 self.read_body()
-                self.respond(404, {"detail": "Nothing is here."})
+                self.respond(404, {"type": "urn:nesoi:problem:not-found", "detail": "Nothing is here."})
 
             do_POST = do_GET
 
