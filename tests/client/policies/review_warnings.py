@@ -47,7 +47,7 @@ class WarningFields(ReviewTest):
 class RefusedBases(ReviewTest):
     def test_each_way_to_change_it_warns(self):
         expected = {"kind": "refused-base", "count": 1, "instances": 1, "working_version": self.base, "index": 0}
-        document = {"name": "shop", "config": 1}
+        document = {"name": "shop", "config": {"max": 1}}
         self.store_refused_version()
         batch = {"requests": [{"method": "PUT", "path": SHOP, "body": json.dumps(document)}]}
         self.assertEqual(self.send("POST", "/batch", batch).json()["responses"][0]["warning_fields"], [expected])

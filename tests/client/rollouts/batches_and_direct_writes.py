@@ -275,7 +275,7 @@ class DirectWrites(TurnTest):
         (folder / "new.json").write_text("2")
         for arguments, options in [
             (["put", SHOP], {"text": '{"name": "shop", "config": {"a": 1}}'}), (["set", SHOP, "a=2"], {}),
-            (["edit", SHOP], {"environment": self.editor('echo 3 >"$0"')}), (["undo", SHOP], {}),
+            (["edit", SHOP], {"environment": self.editor('echo {\\"a\\":3} >"$0"')}), (["undo", SHOP], {}),
             (["put", CONFIG, self.file], {}), (["apply", folder], {}), (["import", "-"], {"text": export}),
             (["delete", SHOP], {}),
         ]:
