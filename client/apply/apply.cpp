@@ -16,6 +16,7 @@
 #include "common/text/names.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/refusedapplications.h"
 #include "rollout/earlierchanges.h"
@@ -251,6 +252,15 @@ Candidate candidateOf(const PlannedChange &change)
             change.base};
 }
 
+ResultTest resultTestOf(const PlannedChange &change)
+{
+    if (change.action == PlannedAction::Delete)
+        return nullptr;
+    if (change.format)
+        return [&change](const ConfigValue &version) { return hasCandidate(version, candidateOf(change)); };
+    return [&change](const ConfigValue &version) { return printCompact(version) == change.body; };
+}
+
 /// A change in progress must not be stopped for a rollout that cannot start.
 ExitCode checkReplacements(Nodes &nodes, const Plan &plan, const RolloutOptions &options)
 {
@@ -382,39 +392,21 @@ private:
             ? candidateOf(change).request(false)
             : commandRequest(change.action == PlannedAction::Delete ? "DELETE" : "PUT", change.path, change.body);
         request.url = withCopies(request.url, m_nodes);
-        request.fields.push_back(change.action == PlannedAction::Create ? "If-None-Match: *"
-                                                                        : "If-Match: " + change.etag);
-        const HttpResponse response = sendToNewNode(m_loop, m_nodes, request);
-        // The command whose rollout was aborted restores the old schema, too.
-        const bool mayBeStored
-            = response.isRepeated || (m_options.replaces && response.status == 412 && isSchemaPath(change.path));
-        if (response.status / 100 == 2) {
-            change.etag = response.etag;
-        } else if (!mayBeStored || !isStored(change)) {
-            const bool isUnsafe = hasProblemType(response, "too-few-copies");
+        WriteSender sender(m_nodes, [this](const HttpRequest &one) { return sendToNewNode(m_loop, m_nodes, one); });
+        const WriteOutcome response = sender.replace(std::move(request), change.etag, resultTestOf(change));
+        if (response.status / 100 != 2) {
             log(change.path + ':');
             m_exitCode = logRefusal(
-                response, response.status == 412 ? "It has changed since it was compared." : rolloutAdvice(response));
-            m_isUnknown = response.isRepeated && !isUnsafe;
-            return isUnsafe;
+                response, response.isConflict() ? "It has changed since it was compared." : rolloutAdvice(response));
+            m_isUnknown = response.isUnknown;
+            return hasProblemType(response, "too-few-copies");
         }
+        change.etag = response.etag;
         for (const ApiWarning &warning : withoutKnownWarnings(response.warnings, change.knownWarnings))
             log("Warning: " + change.path + ": " + warning.text);
         if (!confirmCopies(response, m_nodes))
             m_exitCode = Failure;
         return true;
-    }
-
-    /// Returns whether a write whose response was lost has succeeded.
-    bool isStored(PlannedChange &change)
-    {
-        const HttpResponse response = sendToNewNode(m_loop, m_nodes, comparisonRequest(change.path));
-        change.etag = response.etag;
-        if (change.action == PlannedAction::Delete)
-            return response.status == 404 && !isUnknownRoute(response);
-        const ConfigValue stored = parseResponse(response.body);
-        return response.status == 200
-            && (change.format ? hasCandidate(stored, candidateOf(change)) : printCompact(stored) == change.body);
     }
 
     void logRest() const

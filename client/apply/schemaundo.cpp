@@ -11,6 +11,7 @@
 #include "base/pins.h"
 #include "base/versions.h"
 #include "net/copies.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 
 #include <algorithm>
@@ -144,13 +145,13 @@ int SchemaUndo::run(const std::function<int()> &change, bool printsJson)
 int SchemaUndo::write(const ConfigValue &schema)
 {
     HttpRequest request = commandRequest("PUT", withCopies(m_path, m_nodes), printCompact(schema));
-    request.fields.push_back("If-Match: " + m_etag);
-    const HttpResponse response = sendAndWait(m_loop, m_nodes, std::move(request));
+    const WriteOutcome response
+        = WriteSender(m_loop, m_nodes).replace(std::move(request), m_etag, hasValuesOf(m_path, schema));
     m_etag = response.etag;
     if (response.status / 100 == 2)
         return Success;
     log(m_path + ':');
-    return logRefusal(response, "See: nesoi history " + m_path);
+    return logRefusal(response, response.isUnknown ? "" : "See: nesoi history " + m_path);
 }
 
 } // namespace nesoi::client

@@ -11,6 +11,7 @@
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/dryrun.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 
 #include <memory>
@@ -60,7 +61,7 @@ private:
     int planApplication();
     int planSchema();
     int write();
-    HttpResponse create(const std::string &path, const SecretPins &pins = {});
+    WriteOutcome create(const std::string &path, const SecretPins &pins = {});
     void removeSchema(const std::string &etag);
     void printResult() const;
 
@@ -133,37 +134,35 @@ int ApplicationCopier::write()
         schemaTag = response.etag;
     }
     AffectedInstances affected(m_common.nodes, {m_options.target});
-    const HttpResponse response = create(m_options.target, pinsOfReferences(m_documents[m_options.target]));
+    const WriteOutcome response = create(m_options.target, pinsOfReferences(m_documents[m_options.target]));
     if (response.status == 201) {
         printResult();
         affected.logTurns(m_options.target, response.etag);
         logWarnings(response.warnings);
         return confirmCopies(response, m_common.nodes) ? Success : Failure;
     }
-    const bool mayBeStored = response.isRepeated || hasProblemType(response, "too-few-copies");
-    const int code
-        = reportRefusal(response, m_common.printsJson,
-                        mayBeStored ? "To see whether the copy exists: nesoi history " + m_options.target : "");
-    if (!mayBeStored && !schemaTag.empty())
+    const bool isUnsafe = hasProblemType(response, "too-few-copies");
+    const int code = reportRefusal(response, m_common.printsJson,
+                                   isUnsafe ? "To see whether the copy exists: nesoi history " + m_options.target : "");
+    if (!isUnsafe && !response.isUnknown && !schemaTag.empty())
         removeSchema(schemaTag);
     return code;
 }
 
-HttpResponse ApplicationCopier::create(const std::string &path, const SecretPins &pins)
+WriteOutcome ApplicationCopier::create(const std::string &path, const SecretPins &pins)
 {
     HttpRequest request = commandRequest("PUT", withCopies(withPinParameters(path, pins), m_common.nodes),
                                          printCompact(m_documents[path]));
-    request.fields = {"If-None-Match: *"};
-    return sendAndWait(m_requester.loop(), m_common.nodes, std::move(request));
+    return WriteSender(m_requester.loop(), m_common.nodes)
+        .replace(std::move(request), {}, hasValuesOf(path, m_documents[path]));
 }
 
 /// Keeps the schema if the application exists by now, because a copy by another client may rely on it.
 void ApplicationCopier::removeSchema(const std::string &etag)
 {
-    HttpRequest request = commandRequest("DELETE", m_schemaPath);
-    request.fields = {"If-Match: " + etag};
+    WriteSender sender(m_requester.loop(), m_common.nodes);
     if (sendAndWait(m_common.nodes, comparisonRequest(m_options.target)).status != 404
-        || sendAndWait(m_common.nodes, std::move(request)).status != 204)
+        || sender.replace(commandRequest("DELETE", m_schemaPath), etag, nullptr).status != 204)
         log("The schema was copied, and is still there. To remove it: nesoi delete " + m_schemaPath);
 }
 

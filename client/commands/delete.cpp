@@ -13,6 +13,7 @@
 #include <cstdio>
 #include <map>
 #include <memory>
+#include <utility>
 #include <vector>
 
 namespace nesoi::client
@@ -49,6 +50,7 @@ private:
     using Requests = std::map<std::string, JsonMembers>; ///< By their paths
 
     std::vector<std::string> findExpired(const std::string &service);
+    std::size_t deleteHosts(const Requests &deletions);
     std::map<std::string, ConfigValue> sendInBatches(const Requests &requests, const std::string &route);
 
     CommonOptions &m_common;
@@ -68,7 +70,7 @@ int ExpiredHostDeleter::run(const std::string &service)
         if (versions.contains(host))
             deletions[host] = {{"method", jsonString("DELETE")}, {"if_match", versions[host].at("etag")}};
     }
-    const std::size_t count = sendInBatches(deletions, withCopies("/batch", m_common.nodes)).size();
+    const std::size_t count = deleteHosts(deletions);
     if (!m_common.printsJson && (count > 0 || m_exitCode == Success))
         std::printf("deleted %zu expired %s of %s\n", count, count == 1 ? "host" : "hosts", service.c_str());
     if (m_exitCode == Success && m_isCutShort)
@@ -100,6 +102,23 @@ std::vector<std::string> ExpiredHostDeleter::findExpired(const std::string &serv
     return hosts;
 }
 
+/// Returns how many of the hosts are gone. If a batch is sent twice, its second response refuses the deletions.
+std::size_t ExpiredHostDeleter::deleteHosts(const Requests &deletions)
+{
+    const std::map<std::string, ConfigValue> deleted = sendInBatches(deletions, withCopies("/batch", m_common.nodes));
+    Requests reads;
+    for (const auto &[host, deletion] : deletions) {
+        if (!deleted.contains(host))
+            reads[host] = {{"method", jsonString("GET")}};
+    }
+    const std::size_t gone = reads.size() - sendInBatches(reads, "/batch").size();
+    if (m_exitCode != Success)
+        return deleted.size();
+    if (gone > 0)
+        m_exitCode = confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
+    return deleted.size() + gone;
+}
+
 /// Returns the successful responses by their paths. It sends nothing after an error.
 std::map<std::string, ConfigValue> ExpiredHostDeleter::sendInBatches(const Requests &requests, const std::string &route)
 {
@@ -113,8 +132,9 @@ std::map<std::string, ConfigValue> ExpiredHostDeleter::sendInBatches(const Reque
             request["path"] = jsonString(paths.emplace_back(next->first));
             body += (body.empty() ? "" : ",") + printCompact(jsonObject(request));
         }
-        const HttpResponse response
-            = sendAndWait(m_loop, m_common.nodes, commandRequest("POST", route, R"({"requests":[)" + body + "]}"));
+        HttpRequest request = commandRequest("POST", route, R"({"requests":[)" + body + "]}");
+        request.isRepeatable = requests.begin()->second.at("method").text == "GET";
+        const HttpResponse response = sendAndWait(m_loop, m_common.nodes, std::move(request));
         const std::vector<ConfigValue> responses = parseResponse(response.body).at("responses").children;
         if (responses.size() != paths.size()) {
             m_exitCode = logRefusal(response);

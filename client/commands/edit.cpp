@@ -12,6 +12,7 @@
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/nodes.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 #include "process/program.h"
 #include "rollout/rolloutstart.h"
@@ -99,7 +100,7 @@ private:
     std::optional<Error> prepareDraft();
     int runEditor();
     [[nodiscard]] HttpRequest writeRequest(const std::string &text, const ConfigValue *config) const;
-    [[nodiscard]] bool isCurrent(const std::string &text, const ConfigValue *config) const;
+    [[nodiscard]] bool hasText(const ConfigValue &version, const std::string &text, const ConfigValue *config) const;
     int store(const std::string &text);
     int rollOut(const std::string &text);
     void explainConflict();
@@ -254,7 +255,6 @@ HttpRequest EditCommand::writeRequest(const std::string &text, const ConfigValue
 {
     HttpRequest request;
     request.method = "PUT";
-    request.fields = {m_draft.etag.empty() ? "If-None-Match: *" : "If-Match: " + m_draft.etag};
     if (config == nullptr) {
         request.url = m_path + (m_options.isSchema ? "" : "/config?format=" + std::string(formatName(m_draft.format)));
         request.body = text;
@@ -269,14 +269,15 @@ HttpRequest EditCommand::writeRequest(const std::string &text, const ConfigValue
     return request;
 }
 
-/// Returns whether the application has this text already. config: as for writeRequest().
-bool EditCommand::isCurrent(const std::string &text, const ConfigValue *config) const
+/// Returns whether a version has this text. config: as for writeRequest().
+bool EditCommand::hasText(const ConfigValue &version, const std::string &text, const ConfigValue *config) const
 {
     if (m_options.isSchema)
-        return !m_etag.empty() && haveSameValues(m_document, parseResponse(text));
-    if (config == nullptr)
-        return hasFile() && m_current.file.format == m_draft.format && m_current.file.bytes() == text;
-    return !m_etag.empty() && !hasFile() && haveSameValues(m_document.at("config"), *config);
+        return haveSameValues(version, parseResponse(text));
+    const std::optional<EffectiveFile> stored = effectiveFile(version);
+    if (stored && stored->source == EffectiveFile::Source::File)
+        return config == nullptr && stored->file.format == m_draft.format && stored->file.bytes() == text;
+    return config != nullptr && haveSameValues(version.at("config"), *config);
 }
 
 int EditCommand::store(const std::string &text)
@@ -286,19 +287,15 @@ int EditCommand::store(const std::string &text)
     const ConfigValue *config = isFile ? nullptr : &*json;
     const bool isNew = m_draft.etag.empty();
     AffectedInstances affected(m_common.nodes, {m_path});
-    HttpResponse response = send(writeRequest(text, config));
-    bool hasCurrentVersion = response.status == 412 && fetch() == Success;
-    if (hasCurrentVersion && isCurrent(text, config)) {
-        // An earlier attempt has stored the text, and its response was lost. The next one confirms the copies.
-        m_draft.etag = m_etag;
-        response = send(writeRequest(text, config));
-        hasCurrentVersion = response.status == 412 && fetch() == Success;
-    }
+    WriteSender sender(m_common.nodes, [this](HttpRequest request) { return send(std::move(request)); });
+    const WriteOutcome response = sender.replace(writeRequest(text, config), m_draft.etag,
+                                                 [&](const ConfigValue &one) { return hasText(one, text, config); });
     if (response.status == 412) {
         if (m_common.printsJson)
             printBody(response.body);
-        log(m_path + " has changed while you were editing, so the node has refused your text.");
-        if (hasCurrentVersion)
+        log(response.isUnknown ? response.error
+                               : m_path + " has changed while you were editing, so the node has refused your text.");
+        if (fetch() == Success)
             explainConflict();
         return Failure;
     }

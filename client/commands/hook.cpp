@@ -9,6 +9,7 @@
 #include "commands/common/requester.h"
 #include "common/text/encoding.h"
 #include "net/copies.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 
 #include <memory>
@@ -111,11 +112,15 @@ int addHook(CommonOptions &common, const HookOptions &options)
 
     HttpRequest request
         = commandRequest("PUT", withCopies(options.path(), common.nodes), printCompact(jsonObject(hook)));
-    request.fields = {"If-None-Match: *"};
+    // Nodes show only the beginning of the URL of a chat, whose scheme has a plus sign.
+    const std::size_t host = url->find("://");
+    const std::size_t shown = url->find('+') < host ? url->find('/', host + 3) : std::string::npos;
+    const auto hasEndpoint
+        = [&](const ConfigValue &one) { return one.at("endpoint").text.substr(0, shown) == url->substr(0, shown); };
     EventLoop loop;
-    const HttpResponse response = sendAndWait(loop, common.nodes, std::move(request));
+    const WriteOutcome response = WriteSender(loop, common.nodes).create(std::move(request), hasEndpoint);
     const std::string arguments = options.owner + ' ' + options.name;
-    if (response.status == 412 && !common.printsJson)
+    if (response.isConflict() && !common.printsJson)
         return logError(options.path() + " exists already. To replace it, first run: nesoi hook delete " + arguments);
     if (response.status / 100 != 2)
         return reportRefusal(response, common.printsJson);

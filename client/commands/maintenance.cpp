@@ -64,7 +64,7 @@ int enableHost(CommonOptions &common, Requester &requester, const std::string &p
     request.needsCurrentData = true; // A stale node may not know that the host is out of service.
     if (!requester.send(std::move(request), true))
         return requester.exitCode();
-    if (requester.status() == 404 && !requester.isRepeated() && !requester.read(path))
+    if (requester.status() == 404 && !requester.read(path))
         return requester.exitCode();
     if (!common.printsJson)
         std::printf("%s is back in service\n", path.c_str());

@@ -8,6 +8,7 @@
 #include "commands/policydocument.h"
 #include "common/text/names.h"
 #include "net/copies.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 
@@ -131,9 +132,10 @@ int setPresetPolicies(CommonOptions &common, PolicyArguments arguments)
 
 int deletePolicy(CommonOptions &common, const std::string &path)
 {
-    const HttpResponse response = sendAndWait(common.nodes, commandRequest("DELETE", withCopies(path, common.nodes)));
-    const bool isDeletedAlready = response.status == 404 && response.isRepeated && !isUnknownRoute(response);
-    if (response.status / 100 != 2 && !isDeletedAlready)
+    EventLoop loop;
+    const HttpResponse response
+        = WriteSender(loop, common.nodes).send(commandRequest("DELETE", withCopies(path, common.nodes)));
+    if (response.status / 100 != 2)
         return reportRefusal(response, common.printsJson);
     logWarnings(response.warnings);
     if (!common.printsJson)

@@ -160,9 +160,6 @@ int putFile(CommonOptions &common, const PutOptions &options)
         affected.logChange(path, requester.etag());
     if (isConfigPath(path)) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
         affected.warnOfOldHosts(path);
-    if (requester.isRepeated() && requester.status() == 200 && matchesPath(path, {"/tokens/*"}))
-        log("Warning: the response of a node was lost. If the token is new, its secret was lost too: delete the token "
-            "and create it again.");
     if (common.printsJson) {
         printBody(*text);
         return requester.exitCode();

@@ -6,6 +6,7 @@
 #include "commands/secretparts.h"
 #include "common/values/secretreferences.h"
 #include "net/copies.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 
 #include <unistd.h>
@@ -64,10 +65,10 @@ int destroySecretVersion(CommonOptions &common, const SecretArguments &arguments
 {
     const std::string path
         = "/secrets/" + arguments.name + '/' + arguments.version + (arguments.isForced ? "?force=true" : "");
-    const HttpResponse response
-        = sendToNodeWithSecret(common.nodes, commandRequest("DELETE", withCopies(path, common.nodes)));
-    const bool isDestroyedAlready = response.status == 410 && response.isRepeated;
-    if (response.status / 100 != 2 && !isDestroyedAlready)
+    WriteSender sender(common.nodes,
+                       [&common](const HttpRequest &request) { return sendToNodeWithSecret(common.nodes, request); });
+    const HttpResponse response = sender.send(commandRequest("DELETE", withCopies(path, common.nodes)));
+    if (response.status / 100 != 2)
         return reportRefusal(response, common.printsJson);
     logWarnings(response.warnings);
     if (!common.printsJson)

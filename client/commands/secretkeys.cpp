@@ -7,6 +7,7 @@
 #include "commands/common/requester.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -108,16 +109,38 @@ int showSecretKeys(CommonOptions &common)
     return isComplete && std::ranges::none_of(survey.at("keys").children, isMissing) ? Success : Failure;
 }
 
+/// Returns the id of the key of each version of a secret, by its path. It is empty if the node does not list them.
+std::map<std::string, std::string> readKeysOfVersions(Nodes &nodes)
+{
+    const ConfigValue list = parseResponse(sendAndWait(nodes, commandRequest("GET", "/secrets")).body);
+    std::map<std::string, std::string> keys;
+    for (const ConfigValue &secret : list.at("secrets").children) {
+        for (const ConfigValue &version : secret.at("versions").children)
+            keys["/secrets/" + secret.at("name").text + '/' + version.at("version").text] = version.at("key").text;
+    }
+    return keys;
+}
+
 int reencryptSecrets(CommonOptions &common)
 {
     Requester requester(common);
+    const std::map<std::string, std::string> before = readKeysOfVersions(common.nodes);
     const std::optional<std::string> text = requester.write("POST", "/secret-keys/reencrypt");
     if (!text)
         return requester.exitCode();
-    const ConfigValue changes = parseResponse(*text);
+    const ConfigValue listed = parseResponse(*text);
+    JsonMembers all;
+    for (const ConfigValue &change : listed.children)
+        all[change.key] = change;
+    // If the request was sent twice, the response lacks what the first attempt has done.
+    for (const auto &[path, key] : readKeysOfVersions(common.nodes)) {
+        if (before.contains(path) && before.at(path) != key)
+            all[path] = jsonString("reencrypted");
+    }
+    const ConfigValue changes = jsonObject(all);
     const auto count = std::ranges::count(changes.children, "reencrypted", &ConfigValue::text);
     if (common.printsJson)
-        printBody(*text);
+        printBody(printIndented(changes));
     else
         printLines({"Re-encrypted " + std::to_string(count) + (count == 1 ? " version" : " versions")
                     + ". nesoi secret keys shows when an old key is no longer needed."});

@@ -11,6 +11,7 @@
 #include "net/copies.h"
 #include "net/historypages.h"
 #include "net/instancelist.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 
 #include <unistd.h>
@@ -123,18 +124,12 @@ Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::
         return logError("Nothing is stored. " + value.error().text, WrongUsage);
     HttpRequest request = commandRequest("PUT", withCopies("/secrets/" + name, common.nodes), *std::move(value));
     request.contentType = "text/plain; charset=utf-8";
-    const HttpResponse response = sendAndWait(common.nodes, std::move(request));
+    EventLoop loop;
+    const HttpResponse response = WriteSender(loop, common.nodes).send(std::move(request));
     const std::string listing = "To see the versions: nesoi secret list " + name;
-    if (response.status / 100 != 2) {
-        const bool isUnsafe = hasProblemType(response, "too-few-copies");
-        return reportRefusal(response, common.printsJson,
-                             isUnsafe                  ? listing
-                                 : response.isRepeated ? "The value may be stored. " + listing
-                                                       : "");
-    }
+    if (response.status / 100 != 2)
+        return reportRefusal(response, common.printsJson, hasProblemType(response, "too-few-copies") ? listing : "");
     logWarnings(response.warnings);
-    if (response.isRepeated)
-        log("Warning: the response of a node was lost, so a second version may have the same value. " + listing);
     ConfigValue version = parseResponse(response.body);
     if (!isSecretVersionId(stringMember(version, "version")))
         return logUnexpectedResponse("names no version");

@@ -23,10 +23,12 @@
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/dryrun.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 #include "rollout/rolloutstart.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -225,18 +227,26 @@ int reportSetValues(CommonOptions &common, const SetOptions &options, const Conf
     return confirmCopies(response, common.nodes) ? Success : Failure;
 }
 
-/// Makes a refusal a success if an earlier node has stored the change, but its response was lost.
-void acceptIfStored(HttpResponse &response, const HttpResponse &current, ConfigValue after)
+/// Returns a test for the version that the assignments make. Of a file it compares only the text, because a node of
+/// another release may read other values from it.
+ResultTest testForAssignments(const SetOptions &options, const ConfigValue &after)
 {
-    ConfigValue stored = parseResponse(current.body);
-    for (ConfigValue *document : {&stored, &after})
-        std::erase_if(document->children, isPinsMember);
-    after.set("updated_at", stored.at("updated_at"));
-    if (current.status == 200 && haveSameValues(stored, after)) {
-        response.status = current.status;
-        response.body = current.body;
-        response.etag = current.etag;
-    }
+    const std::optional<EffectiveFile> wanted = namesApplication(options.path) ? effectiveFile(after) : std::nullopt;
+    if (!wanted || wanted->source != EffectiveFile::Source::File || !options.patchName.empty())
+        return hasValuesOf(options.path, after);
+    return [bytes = wanted->file.bytes()](const ConfigValue &version) {
+        const std::optional<EffectiveFile> stored = effectiveFile(version);
+        return stored && stored->file.bytes() == bytes;
+    };
+}
+
+/// Returns whether the assignments would remove a further element if they were applied to their own result.
+bool removesElement(const SetOptions &options)
+{
+    return std::ranges::any_of(options.assignments, [](const Assignment &assignment) {
+        const auto value = parseStrictJson(assignment.value);
+        return assignment.key.back().kind == KeyPart::Kind::Index && value && value->type == ConfigValue::Type::Null;
+    });
 }
 
 /// Writes the assignments as one version. Starts again if another client came first. Returns the exit code.
@@ -246,11 +256,17 @@ int setValues(CommonOptions &common, const SetOptions &options)
     Nodes &nodes = common.nodes;
     EventLoop loop;
     std::optional<AffectedInstances> affected;
+    WriteOutcome response;
+    ConfigValue before;
     for (int attempt = 1;; ++attempt) {
         const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(options.path));
+        const ConfigValue earlier = std::exchange(before, parseResponse(current.body));
+        // If the write that came first may be this one, a second removal would hit another element.
+        if (response.isUnknown
+            && (current.status != 200 || (removesElement(options) && !hasValuesOf(options.path, earlier)(before))))
+            return reportRefusal(response, common.printsJson);
         if (current.status != 200)
             return reportRefusal(current, common.printsJson, adviceForPath(nodes, options.path, current));
-        const ConfigValue before = parseResponse(current.body);
         if (attempt == 1 && !options.patchName.empty() && !options.assignments.empty())
             noteDoubtfulLabels(nodes, PatchLabels::of(options.path, before), {options.patchName});
         if (options.rollsOut)
@@ -263,17 +279,12 @@ int setValues(CommonOptions &common, const SetOptions &options)
         if (!affected)
             affected.emplace(nodes, std::vector{options.path}, options.patchName);
         set->request.url = withCopies(set->request.url, nodes);
-        if (set->fitsOneVersion)
-            set->request.fields.push_back("If-Match: " + current.etag);
-        HttpResponse response = sendAndWait(loop, nodes, std::move(set->request));
-        if (response.status == 412 && response.isRepeated)
-            acceptIfStored(response, sendAndWait(loop, nodes, comparisonRequest(options.path)), set->after);
+        WriteSender sender(loop, nodes);
+        response = set->fitsOneVersion
+            ? sender.replace(std::move(set->request), current.etag, testForAssignments(options, set->after))
+            : sender.send(std::move(set->request));
         if (response.status == 200)
             return reportSetValues(common, options, before, set->after, response, *affected);
-        // The write that came first may be this one, and a second removal would hit another element.
-        if (response.status == 412 && response.isRepeated)
-            return reportRefusal(response, common.printsJson,
-                                 "The change may be stored. See: nesoi history " + options.path);
         if (response.status != 412 || attempt == maxAttempts)
             return reportRefusal(response, common.printsJson, rolloutAdvice(response));
     }

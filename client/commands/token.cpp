@@ -12,6 +12,7 @@
 #include "common/text/names.h"
 #include "net/clustertime.h"
 #include "net/copies.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 
 #include <sys/stat.h>
@@ -45,14 +46,6 @@ Option tokenNameArgument(std::string &name, bool exists)
                 // The value is not quoted, because it may be a secret.
                 return Error{"NAME must be the name of a token, such as shop, and not its path or its secret."};
             }};
-}
-
-HttpResponse writeToken(Nodes &nodes, HttpRequest request)
-{
-    request.url = withCopies(request.url, nodes);
-    HttpResponse response = sendAndWait(nodes, std::move(request));
-    logWarnings(response.warnings);
-    return response;
 }
 
 Option asContextOption(CommonOptions &common)
@@ -145,23 +138,24 @@ int reportTokenRefusal(const CommonOptions &common, const HttpResponse &response
 int createToken(CommonOptions &common, const ConfigValue &document)
 {
     const std::string name = stringMember(document, "name");
-    HttpRequest request = commandRequest("PUT", "/tokens/" + name, printCompact(document));
-    request.fields = {"If-None-Match: *"};
-    const HttpResponse response = writeToken(common.nodes, std::move(request));
+    const std::string path = "/tokens/" + name;
+    EventLoop loop;
+    const WriteOutcome response
+        = WriteSender(loop, common.nodes)
+              .create(commandRequest("PUT", withCopies(path, common.nodes), printCompact(document)),
+                      hasValuesOf(path, document));
+    logWarnings(response.warnings);
     if (response.status / 100 == 2) {
         const bool hasSecret = parseResponse(response.body).find("token") != nullptr;
         log("The token " + name + " is created." + (hasSecret ? " Its secret is shown only now." : ""));
         return printSecret(common, response);
     }
     const std::string rotation = "For a new secret, use `nesoi token rotate " + name + "`.";
-    if (response.status == 412) {
+    if (response.isConflict()) {
         if (common.printsJson)
             printBody(response.body);
-        return logError("The token " + name + " already exists"
-                        + (response.isRepeated
-                               ? ", perhaps from this command, because the response of a node was lost. "
-                               : ", and is unchanged. ")
-                        + rotation + " To change its permissions, use `nesoi token set " + name + "`.");
+        return logError("The token " + name + " already exists, and is unchanged. " + rotation
+                        + " To change its permissions, use `nesoi token set " + name + "`.");
     }
     // Compat(0.2.0): These nodes know neither `quota` nor `trust`.
     if (hasProblemType(response, "unknown-member"))
@@ -183,9 +177,11 @@ int createExpiringToken(CommonOptions &common, ConfigValue document, const std::
 
 int rotateToken(CommonOptions &common, const std::string &name, int overlap)
 {
-    HttpRequest request = commandRequest("POST", "/tokens/" + name + "/rotate",
+    HttpRequest request = commandRequest("POST", withCopies("/tokens/" + name + "/rotate", common.nodes),
                                          printCompact(jsonObject({{"overlap", jsonNumber(overlap)}})));
-    const HttpResponse response = writeToken(common.nodes, std::move(request));
+    EventLoop loop;
+    const HttpResponse response = WriteSender(loop, common.nodes).send(std::move(request));
+    logWarnings(response.warnings);
     // Compat(0.2.0): These nodes cannot rotate tokens.
     if (isUnknownRoute(response) || response.status == 405)
         return logError(

@@ -18,6 +18,7 @@
 #include "net/copies.h"
 #include "net/dryrun.h"
 #include "net/historypages.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 #include "net/watchposition.h"
@@ -73,7 +74,7 @@ public:
 private:
     HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_common.nodes, comparisonRequest(path)); }
     std::optional<HttpResponse> readEarlier(const HttpResponse &current);
-    [[nodiscard]] bool hasEarlierText(const HttpResponse &current) const;
+    [[nodiscard]] bool hasEarlierText(const ConfigValue &version) const;
     [[nodiscard]] SecretPins earlierPins(const HttpResponse &current) const;
     [[nodiscard]] int reportMissingVersion(bool exists) const;
     bool checkLastRevert();
@@ -81,7 +82,7 @@ private:
     int undo(const HttpResponse &current);
     [[nodiscard]] std::string adviceFor(const HttpResponse &refusal) const;
     int rollOut(const HttpResponse &current);
-    HttpResponse write(const HttpResponse &current);
+    WriteOutcome write(const HttpResponse &current);
     int store(const HttpResponse &current);
     void printResult(const HttpResponse &response, bool isNew);
 
@@ -114,7 +115,8 @@ int UndoCommand::run()
     if (exists && current.etag.empty())
         return logUnexpectedResponse("has no ETag");
     const bool mayHurry = exists && m_common.nodes.isEmergency && namesApplication(m_path);
-    if (hasEarlierText(current) && !(mayHurry && canBeHurried(m_common.nodes, m_path, current))) {
+    if (exists && hasEarlierText(parseResponse(current.body))
+        && !(mayHurry && canBeHurried(m_common.nodes, m_path, current))) {
         printBody(m_common.printsJson ? current.body : "Nothing differs.\n");
         return m_options.isDryRun ? Success : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
     }
@@ -188,20 +190,16 @@ int UndoCommand::undo(const HttpResponse &current)
 
 std::string UndoCommand::adviceFor(const HttpResponse &refusal) const
 {
-    if (refusal.isRepeated)
-        return "The undo may have been stored, and a second undo would reverse it. See: nesoi history " + m_path;
     if (isSchemaPath(m_path) && hasProblemType(refusal, "schema-violation"))
         return "If the application was changed together with its schema, this returns both: nesoi undo /app/"
             + nameInPath(m_path);
     return rolloutAdvice(refusal);
 }
 
-bool UndoCommand::hasEarlierText(const HttpResponse &current) const
+bool UndoCommand::hasEarlierText(const ConfigValue &version) const
 {
-    const auto textOf = [this](const HttpResponse &response) {
-        return printCompact(withoutAddedMembers(m_path, parseResponse(response.body)));
-    };
-    return current.status == 200 && textOf(current) == textOf(m_earlier);
+    const auto textOf = [this](const ConfigValue &one) { return printCompact(withoutAddedMembers(m_path, one)); };
+    return textOf(version) == textOf(parseResponse(m_earlier.body));
 }
 
 /// The document alone is not enough: the node would pin a reference that was ordinary text.
@@ -253,30 +251,31 @@ int UndoCommand::rollOut(const HttpResponse &current)
     return rollOutChange(m_common.nodes, parseResponse(current.body), candidate, "That version", m_options).exitCode;
 }
 
-HttpResponse UndoCommand::write(const HttpResponse &current)
+WriteOutcome UndoCommand::write(const HttpResponse &current)
 {
     HttpRequest request = commandRequest(
         "PUT", withCopies(withPinParameters(m_path, earlierPins(current)), m_common.nodes), m_earlier.body);
     if (namesApplication(m_path) && ignoresPatches(parseResponse(m_earlier.body))) // They must stay ignored.
         request.url = withParameter(request.url, "restore=true");
-    request.fields = {current.status == 200 ? "If-Match: " + current.etag : "If-None-Match: *"};
-    return sendAndWait(m_loop, m_common.nodes, std::move(request));
+    return WriteSender(m_loop, m_common.nodes)
+        .replace(std::move(request), current.status == 200 ? current.etag : "",
+                 [this](const ConfigValue &version) { return hasEarlierText(version); });
 }
 
 int UndoCommand::store(const HttpResponse &current)
 {
     AffectedInstances affected(m_common.nodes, {m_path});
-    HttpResponse response = write(current);
-    if (response.status == 412 && response.isRepeated) {
-        // An earlier node may have stored the text. Writing it again confirms the copies.
-        if (const HttpResponse latest = get(m_path); hasEarlierText(latest))
-            response = write(latest);
-    }
-    if (response.status == 412) {
+    const WriteOutcome response = write(current);
+    if (response.isConflict()) {
         if (m_common.printsJson)
             printBody(response.body);
         return logError(m_path + " has changed in the meantime, so the node has refused the undo. See: nesoi history "
                         + m_path);
+    }
+    if (response.isUnknown) {
+        const int code = reportRefusal(response, m_common.printsJson);
+        log("If the undo is stored, a second undo would reverse it.");
+        return code;
     }
     if (response.status / 100 != 2)
         return reportRefusal(response, m_common.printsJson, adviceFor(response));

@@ -48,15 +48,20 @@ bool confirmCopies(const HttpResponse &response, const Nodes &nodes)
     return false;
 }
 
-int confirmUnchangedCopies(Nodes nodes, std::size_t node)
+HttpResponse requestCopies(Nodes nodes, std::size_t node)
 {
-    if (nodes.copies.empty() || parseCopies(nodes.copies) == 1)
-        return Success;
     nodes = nodes.only(node);
     // After an import, even an empty one, a node waits until enough other nodes have all of its data.
     HttpRequest request = commandRequest("POST", withCopies("/import", nodes), R"({"nesoi_export":1,"resources":{}})");
     request.needsCurrentData = true;
-    const HttpResponse response = sendAndWait(nodes, std::move(request));
+    return sendAndWait(nodes, std::move(request));
+}
+
+int confirmUnchangedCopies(const Nodes &nodes, std::size_t node)
+{
+    if (nodes.copies.empty() || parseCopies(nodes.copies) == 1)
+        return Success;
+    const HttpResponse response = requestCopies(nodes, node);
     if (response.status == 200)
         return confirmCopies(response, nodes) ? Success : Failure;
     const std::string problem

@@ -51,7 +51,7 @@ void warnApprover(Nodes &nodes, const std::string &path, const ProposalRecord &p
 HttpResponse sendReview(RolloutFollower &follower, const std::string &verdict, const ProposalRecord &proposal)
 {
     const std::string path = follower.application() + "/rollout/" + verdict + "?proposal=" + proposal.id;
-    return follower.send(commandRequest("POST", withCopies(path, follower.nodes())));
+    return follower.writeSender().send(commandRequest("POST", withCopies(path, follower.nodes())));
 }
 
 /// Reports that a review has no effect, and returns the exit code.
@@ -95,9 +95,7 @@ int approveProposal(Nodes &nodes, const std::string &application, const ReviewOp
     RolloutFollower follower(nodes, application, options.printsJson); // Not earlier: Ctrl+C must end the question.
     const HttpResponse response = sendReview(follower, "approve", *shown);
     if (response.status != 200)
-        return follower.reportRefusal(
-            response,
-            response.isRepeated ? "An earlier node may have stored the approval. See: nesoi rollout " + path : "");
+        return follower.reportRefusal(response);
     const std::string client = stringMember(parseResponse(response.body), "client");
     const auto isCounted
         = [&client](const ProposalRecord &state) { return std::ranges::count(state.approvedBy, client) > 0; };

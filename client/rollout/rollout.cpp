@@ -77,6 +77,35 @@ std::optional<int> abortProposal(RolloutFollower &follower, RolloutEnd end)
     return withdrawProposal(follower, *proposal);
 }
 
+/// Aborts or promotes the rollout, and returns the response with its record. The request names the running rollout, so
+/// that a repetition does not end the next one.
+HttpResponse requestEnd(RolloutFollower &follower, RolloutEnd end)
+{
+    const bool promotes = end == RolloutEnd::Promote;
+    const std::string path = follower.application() + "/rollout";
+    HttpResponse last = follower.send(comparisonRequest(path));
+    if (last.status == 0)
+        return last;
+    const std::optional<RolloutRecord> state = RolloutRecord::parse(last.body);
+    const bool isRunning = state && !state->hasEnded();
+    HttpRequest request = commandRequest("POST", path + (promotes ? "/promote" : "/abort"));
+    if (isRunning)
+        request.url = withParameter(request.url, "version=" + percentEncoded(state->version));
+    if (end == RolloutEnd::AbortNow)
+        request.url = withParameter(request.url, "now=true");
+    request.needsCurrentData = true; // A stale node may know only an earlier rollout, which has ended.
+    HttpResponse response = follower.writeSender().send(std::move(request));
+    if (!isRunning || response.status != 409)
+        return response;
+    const std::optional<RolloutRecord> ended = follower.findInHistory(
+        [&state](const RolloutRecord &one) { return one.version == state->version && one.hasEnded(); });
+    if (ended && ended->phase == (promotes ? RolloutState::Promoted : RolloutState::Aborted)) {
+        last.body = ended->text;
+        return last;
+    }
+    return response;
+}
+
 /// Writes the candidate of the running rollout, which promotes it without the leader. Returns the exit code.
 int promoteInEmergency(Nodes &nodes, const std::string &application, const RolloutOptions &options)
 {
@@ -150,11 +179,7 @@ int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, con
     RolloutFollower follower(nodes, application, options.printsJson);
     if (const std::optional<int> code = aborts ? abortProposal(follower, end) : std::nullopt)
         return *code;
-    HttpRequest request = commandRequest("POST", "/app/" + application + "/rollout/" + (aborts ? "abort" : "promote"));
-    if (end == RolloutEnd::AbortNow)
-        request.url = withParameter(request.url, "now=true");
-    request.needsCurrentData = true; // A stale node may know only an earlier rollout, which has ended.
-    const HttpResponse response = follower.send(std::move(request));
+    const HttpResponse response = requestEnd(follower, end);
     if (reportNoRollout(response, "/app/" + application, options))
         return Failure;
     const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);

@@ -59,6 +59,11 @@ HttpResponse RolloutFollower::send(HttpRequest request)
     return sendAndWait(m_loop, m_nodes, std::move(request), m_signal);
 }
 
+WriteSender RolloutFollower::writeSender()
+{
+    return {m_nodes, [this](HttpRequest request) { return send(std::move(request)); }};
+}
+
 void RolloutFollower::waitUntil(Clock::time_point time)
 {
     Timer timer(m_loop, [] {});

@@ -8,6 +8,7 @@
 #include "common/api/rollouts/rolloutrecord.h"
 #include "common/api/rollouts/rolloutturns.h"
 #include "net/nodes.h"
+#include "net/outcome.h"
 #include "rollout/readings.h"
 #include "rollout/rolloutreport.h"
 
@@ -46,6 +47,8 @@ public:
 
     /// Sends a request and waits for the response or a signal.
     HttpResponse send(HttpRequest request);
+    /// Returns a sender whose requests a signal interrupts, too.
+    WriteSender writeSender();
     /// Waits until a part of the application, such as "/rollout", has another ETag than this one, and updates it.
     HttpResponse poll(const std::string &part, std::string &etag, std::chrono::seconds wait);
     /// Waits until this time or a signal.

@@ -16,6 +16,7 @@
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/dryrun.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/refusedapplications.h"
 #include "net/resourcechanges.h"
@@ -73,6 +74,7 @@ private:
     RolloutResult follow(const RolloutRecord &state);
     RolloutResult follow(const ProposalRecord &proposal);
     std::optional<ProposalRecord> findSameProposal();
+    std::optional<RolloutResult> followEarlierAttempt(bool joinsOthers);
     std::optional<RolloutResult> followLostStart();
     RolloutResult handleRefusal(HttpResponse response);
     std::optional<RolloutResult> refuseUntested(const HttpResponse &response);
@@ -113,8 +115,11 @@ RolloutResult RolloutStarter::run()
         return follow(*state);
     if (const std::optional<ProposalRecord> proposal = ProposalRecord::parse(response.body))
         return follow(*proposal);
-    const bool isUnclear = response.isRepeated || response.status == 500 || m_follower.isInterrupted();
+    const bool isUnclear = hasLostAttempt(response) || response.status == 500 || m_follower.isInterrupted();
     if (const std::optional<RolloutResult> result = isUnclear ? followLostStart() : std::nullopt)
+        return *result;
+    const bool mayBeOwnEffect = response.status == 409 || response.status == 412;
+    if (const std::optional<RolloutResult> result = mayBeOwnEffect ? followEarlierAttempt(false) : std::nullopt)
         return *result;
     if (!isUnclear && response.status / 100 != 2)
         return handleRefusal(response);
@@ -271,16 +276,28 @@ std::optional<ProposalRecord> RolloutStarter::findSameProposal()
     return isSame && (!m_options.isUrgent || proposal->approvals == 0) ? proposal : std::nullopt;
 }
 
-/// Follows the rollout or the proposal of a request whose response was lost. Returns nothing if there is none.
+/// Follows the rollout or the proposal that an earlier attempt of the request has started. Returns nothing if there is
+/// none. joinsOthers: it also follows one with the same change that was there before.
+std::optional<RolloutResult> RolloutStarter::followEarlierAttempt(bool joinsOthers)
+{
+    const std::optional<RolloutRecord> state = RolloutRecord::parse(m_follower.fetch().body);
+    if (state && (state->version > m_earlierVersion || (joinsOthers && isPending(*state)))
+        && triesCandidate(state->text))
+        return follow(*state);
+    const std::optional<ProposalRecord> last = m_follower.fetchProposal();
+    if (last && last->state == ProposalState::Stored && last->baseTag == m_candidate.etag && triesCandidate(last->text))
+        return follow(*last);
+    const std::optional<ProposalRecord> waiting = joinsOthers ? findSameProposal() : std::nullopt;
+    return waiting ? std::optional(follow(*waiting)) : std::nullopt;
+}
+
+/// Waits for the rollout or the proposal of a request whose response was lost, and follows it.
 std::optional<RolloutResult> RolloutStarter::followLostStart()
 {
     for (int lookup = 0; lookup < maxStartLookups && !m_follower.isInterrupted(); ++lookup) {
         m_follower.waitUntil(Clock::now() + (lookup == 0 ? 0s : 1s));
-        const std::optional<RolloutRecord> state = RolloutRecord::parse(m_follower.fetch().body);
-        if (state && (state->version > m_earlierVersion || isPending(*state)) && triesCandidate(state->text))
-            return follow(*state);
-        if (const std::optional<ProposalRecord> proposal = findSameProposal())
-            return follow(*proposal);
+        if (const std::optional<RolloutResult> result = followEarlierAttempt(true))
+            return result;
     }
     return std::nullopt;
 }
@@ -366,19 +383,15 @@ RolloutResult RolloutStarter::report(const HttpResponse &response, const std::st
 RolloutResult RolloutStarter::store()
 {
     AffectedInstances affected(m_nodes, {m_path});
-    HttpRequest request = conditionalRequest(false);
+    HttpRequest request = m_candidate.request(false);
     request.url = withCopies(request.url, m_nodes);
-    HttpResponse response = m_follower.send(std::move(request));
-    if (response.status == 412 && response.isRepeated) { // An earlier node may have stored it.
-        const HttpResponse current = m_follower.send(comparisonRequest(m_path));
-        if (hasCandidate(parseResponse(current.body), m_candidate)) {
-            response.status = current.status;
-            response.body = current.body;
-            response.etag = current.etag;
-        }
-    }
+    const WriteOutcome response
+        = m_follower.writeSender().replace(std::move(request), m_candidate.etag,
+                                           [this](const ConfigValue &one) { return hasCandidate(one, m_candidate); });
+    if (response.isUnknown)
+        return {m_follower.reportRefusal(response)};
     if (response.status / 100 != 2)
-        return report(response, response.isRepeated ? "The change may be stored. See: nesoi history " + m_path : "");
+        return report(response);
     if (!m_nodes.isEmergency)
         log("Warning: no instance of " + m_path + " could try the change, so it was stored without a rollout.");
     m_follower.printLine(m_nodes.isEmergency ? "replaced " + m_path : "The change is stored untested.");

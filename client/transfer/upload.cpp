@@ -10,6 +10,7 @@
 #include "base/progress.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 
 #include <unistd.h>
@@ -275,11 +276,14 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
 {
     std::optional<InterruptionNotice> notice;
     std::optional<AffectedInstances> affected;
+    std::optional<UnlistedChanges> unlisted;
+    bool listsWrites = false;
     Upload observed = upload;
     if (!upload.isDryRun) {
         affected.emplace(nodes, std::vector<std::string>{"/app"});
         observed.changed = [&](const Change &change) {
             upload.changed(change);
+            listsWrites |= change.kind == "created" || change.kind == "replaced" || change.kind == "deleted";
             if (change.kind == "replaced")
                 affected->logChange(change.path, {});
             else if (change.kind == "created")
@@ -287,6 +291,7 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
             else if (change.kind == "deleted")
                 affected->logDeletion(change.path);
         };
+        unlisted.emplace(nodes);
         notice.emplace();
     }
     bool mayHaveWritten = false;
@@ -295,8 +300,10 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
         triedNodes += attempt.response.failedNodes + 1;
         const HttpResponse &response = attempt.response;
         if (response.status / 100 == 2) {
-            if (mayHaveWritten)
+            if (mayHaveWritten || (unlisted && response.isRepeated))
                 log("Warning: the list does not include changes that the first attempt may have written.");
+            else if (unlisted && !listsWrites)
+                unlisted->warn();
             upload.finished();
             return upload.isDryRun || confirmCopies(response, nodes) ? Success : Failure;
         }

@@ -8,6 +8,7 @@
 #include "commands/common/clusterpaths.h"
 #include "common/text/encoding.h"
 #include "net/copies.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 
 #include <cstdio>
@@ -34,28 +35,28 @@ std::optional<std::string> Requester::send(HttpRequest request, bool accepts404)
 {
     const std::string method = request.method;
     const std::string path = request.url;
-    HttpResponse response = sendAndWait(m_loop, m_common.nodes, std::move(request));
+    WriteOutcome response = method == "GET" ? WriteOutcome{sendAndWait(m_loop, m_common.nodes, std::move(request))}
+                                            : WriteSender(m_loop, m_common.nodes).send(std::move(request));
     m_status = response.status;
-    m_isRepeated = response.isRepeated;
     m_etag = response.etag;
     m_exitCode = response.status == 0 ? NoNode : Failure;
     if (std::ferror(stdout) != 0) // CommandLine::run() reports this.
         return std::nullopt;
     logWarnings(response.warnings);
-    if (accepts404 && response.status == 404) {
+    if (accepts404 && response.status == 404 && !response.isUnknown) {
         m_exitCode = Success;
         return std::move(response.body);
     }
-    const bool isDeletedAlready = method == "DELETE" && response.status == 404 && response.isRepeated;
-    if (response.status / 100 == 2 || isDeletedAlready) {
+    if (response.status / 100 == 2) {
         m_exitCode = method == "GET" || confirmCopies(response, m_common.nodes) ? Success : Failure;
         return std::move(response.body);
     }
     if (m_common.printsJson && response.status != 0)
         printBody(response.body);
-    logRefusal(response,
-               response.isFinal ? "Do not use the output; repeat the command."
-                                : adviceForPath(m_common.nodes, path, response));
+    if (response.isFinal)
+        logRefusal(response, "Do not use the output; repeat the command.");
+    else
+        logRefusal(response, response.isUnknown ? "" : adviceForPath(m_common.nodes, path, response));
     return std::nullopt;
 }
 

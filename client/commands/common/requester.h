@@ -43,8 +43,6 @@ public:
     [[nodiscard]] int exitCode() const { return m_exitCode; }
     /// Returns the status of the last response, or 0 if there was none.
     [[nodiscard]] long status() const { return m_status; }
-    /// Returns HttpResponse::isRepeated of the last response.
-    [[nodiscard]] bool isRepeated() const { return m_isRepeated; }
     [[nodiscard]] const std::string &etag() const { return m_etag; } ///< Of the last response
     /// Returns the loop, for requests whose responses the caller judges itself.
     EventLoop &loop() { return m_loop; }
@@ -56,7 +54,6 @@ private:
     EventLoop m_loop;
     ExitCode m_exitCode = Success;
     long m_status = 0;
-    bool m_isRepeated = false;
     std::string m_etag;
 };
 

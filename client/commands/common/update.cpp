@@ -4,6 +4,7 @@
 #include "commands/common/update.h"
 #include "base/output.h"
 #include "net/copies.h"
+#include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 
@@ -26,8 +27,9 @@ Result<ResourceUpdate, Error> updateResource(Nodes &nodes, const std::string &pa
         if (!after)
             return after.error();
         HttpRequest request = commandRequest("PUT", withCopies(path, nodes), printCompact(*after));
-        request.fields = {exists ? "If-Match: " + current.etag : "If-None-Match: *"};
-        const HttpResponse response = sendAndWait(loop, nodes, std::move(request));
+        const HttpResponse response
+            = WriteSender(loop, nodes)
+                  .replace(std::move(request), exists ? current.etag : "", hasValuesOf(path, *after));
         if (response.status != 412 || attempt == maxAttempts)
             return ResourceUpdate{path, before, response};
     }

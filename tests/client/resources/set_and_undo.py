@@ -230,7 +230,8 @@ class Undoing(ChangeTest):
         lossy = self.start_proxy(Proxy, loses_responses=True)
         self.expect(0, "undo", SHOP, "--node", lossy, *naming(self.node))
         self.assertEqual(self.config(), 1)
-        self.assertIn("may have been stored", self.expect(3, "undo", SHOP, "--node", lossy).stderr)
+        self.expect(0, "undo", SHOP, "--node", lossy)
+        self.assertEqual(self.config(), 2)
 
 
 class Violations(ChangeTest):

@@ -85,7 +85,7 @@ class SecretCommands(SecretTest):
 
     def test_a_lost_response_is_reported(self):
         proxy = self.start_proxy(Proxy, loses_responses=True)
-        self.assertIn("may be stored", self.admin(3, "secret", "put", "db", "--node", proxy, text="a").stderr)
+        self.assertIn("may have been stored", self.admin(3, "secret", "put", "db", "--node", proxy, text="a").stderr)
         both = ["--node", f"{proxy},{self.node.url}"]
         self.assertIn("a second version", self.admin(0, "secret", "put", "db", *both, text="a").stderr)
         self.assertEqual(len(self.versions()), 3)

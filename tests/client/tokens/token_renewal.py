@@ -26,6 +26,13 @@ def openssl(*arguments: object, data: bytes = b"") -> bytes:
     return subprocess.run(["openssl", *arguments], input=data, check=True, capture_output=True).stdout
 
 
+class UnreadableNode(JsonHandler):
+    """Keeps a command from reading what its write has done."""
+
+    def do_GET(self):
+        self.respond(403, {"type": "urn:nesoi:problem:forbidden"})
+
+
 @needs("long")
 class TokenRenewal(TokenTest):
     def mount(self, version: str, token: str) -> Path:
@@ -93,7 +100,7 @@ class TokenRenewal(TokenTest):
         token, large = self.write("token", "ey.old.jwt"), "ey.new.".ljust(16384, "x")
         seen = []
 
-        class Node(JsonHandler):
+        class Node(UnreadableNode):
             def do_DELETE(self):
                 seen.append(self.headers["Authorization"].removeprefix("Bearer "))
                 token.write_text(large)
@@ -118,16 +125,17 @@ class TokenRenewal(TokenTest):
         self.assertEqual((len(set(ports[:2])), len(set(ports[2:5]))), (2, 1))
 
     def test_a_write_that_may_have_been_stored_counts_as_repeated(self):
-        for first, code in (403, 0), (503, 1):
+        for first in 403, 503:
             responses = [(first, {"type": "urn:nesoi:problem:token-changed"}),
                          (404, {"type": "urn:nesoi:problem:not-found"})]
 
-            class Node(JsonHandler):
+            class Node(UnreadableNode):
                 def do_DELETE(self):
                     self.respond(*responses.pop(0))
 
             result = self.call(None, "--node", self.serve(Node), "delete", "/srv/shop/web1")
-            self.assertEqual((result.returncode, responses), (code, []), result.stderr)
+            self.assertEqual((result.returncode, responses), (1, []), result.stderr)
+            self.assertEqual("may have been stored" in result.stderr, first == 403)
 
     def test_a_request_waits_briefly_for_the_keys_of_an_issuer(self):
         statuses = [503, 503, 200]
