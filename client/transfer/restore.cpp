@@ -11,6 +11,7 @@
 #include "common/files/formats/configfile.h"
 #include "common/files/patches/patches.h"
 #include "common/text/webencoding.h"
+#include "net/clustertime.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 #include "rollout/rolloutstart.h"
@@ -24,6 +25,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdio>
+#include <ctime>
 #include <filesystem>
 #include <functional>
 #include <limits>
@@ -192,6 +194,24 @@ Result<std::string, Error> findNewestBackup(const std::string &folder)
     return newest.string();
 }
 
+/// Refuses a scheduled backup that a node has made while its clock was ahead, because it may not be the newest one.
+/// Returns the exit code.
+int checkTimeOfBackup(Nodes &nodes, const std::string &path)
+{
+    constexpr std::time_t toleratedClockStep = 60; // In seconds, as on the nodes
+    const std::optional<std::time_t> now = requestClusterTime(nodes);
+    if (!now)
+        return NoNode;
+    std::tm time{};
+    const std::string name = std::filesystem::path(path).filename().string();
+    if (strptime(name.c_str(), "nesoi-%Y%m%dT%H%M%SZ", &time) != nullptr && timegm(&time) <= *now + toleratedClockStep)
+        return Success;
+    return logError("The backup " + path
+                        + " is dated ahead of the cluster's time, so it may not be the newest one. Name the file to "
+                          "restore instead of the folder.",
+                    WrongUsage);
+}
+
 /// Returns a Error if a data file has changes in its write-ahead log, which a restore would miss.
 std::optional<Error> checkWriteAheadLog(const std::string &path)
 {
@@ -203,15 +223,8 @@ std::optional<Error> checkWriteAheadLog(const std::string &path)
                  + "Make a complete copy with `sqlite3 " + file + " '.backup copy.db'`, and restore copy.db."};
 }
 
-std::optional<Error> openBackup(std::string path, UploadFile &file)
+std::optional<Error> openBackup(const std::string &path, UploadFile &file)
 {
-    if (std::error_code error; path != "-" && std::filesystem::is_directory(path, error)) {
-        const Result<std::string, Error> newest = findNewestBackup(path);
-        if (!newest)
-            return newest.error();
-        path = *newest;
-        log("The newest backup is " + path + '.');
-    }
     std::optional<Error> problem = checkWriteAheadLog(path);
     if (!problem)
         problem = file.open(path);
@@ -302,8 +315,18 @@ int rollOutBackup(Nodes &nodes, const UploadFile &file, Upload upload, const Res
 int restoreBackup(Nodes nodes, const RestoreOptions &options)
 {
     constexpr std::size_t maxListedOnTerminal = 20;
+    std::string path = options.backup;
+    if (std::error_code error; path != "-" && std::filesystem::is_directory(path, error)) {
+        const Result<std::string, Error> newest = findNewestBackup(path);
+        if (!newest)
+            return logError(newest.error().text, WrongUsage);
+        path = *newest;
+        if (const int exitCode = checkTimeOfBackup(nodes, path); exitCode != Success)
+            return exitCode;
+        log("The newest backup is " + path + '.');
+    }
     UploadFile file;
-    if (const std::optional<Error> problem = openBackup(options.backup, file))
+    if (const std::optional<Error> problem = openBackup(path, file))
         return logError(problem->text, WrongUsage);
     Upload upload{.target = restoreTarget(options), .isDryRun = true, .printsJson = options.printsJson, .changed = {}};
     upload.previewsRollout = options.rollsOut;

@@ -5,6 +5,7 @@
 
 import json
 import os
+import time
 
 from support.client.restores import SHOP, RestoreTest
 from support.client.screen import Screen
@@ -95,6 +96,19 @@ class Restoring(RestoreTest):
         result = self.try_restore(folder)
         self.assertIn(f"{newest}.", result.stderr)
         self.assertEqual((result.returncode, self.configs()), (0, {"shop": "good"}))
+
+    def test_a_backup_from_the_future_must_be_named(self):
+        folder = self.folder / "backups"
+        folder.mkdir()
+        future = folder / time.strftime("nesoi-%Y%m%dT%H%M%SZ-0a.db", time.gmtime(time.time() + 30 * 86400))
+        self.back_up(future)
+        self.node.put(SHOP, {"config": "later"})
+        self.back_up(folder / time.strftime("nesoi-%Y%m%dT%H%M%SZ-0a.db", time.gmtime()))
+        for options in [], ["--dry-run"]:
+            result = self.try_restore(folder, *options)
+            self.assertRegex(result.stderr, f"{future} is dated ahead of the cluster's time.* Name the file")
+            self.assertEqual((result.returncode, self.configs()), (2, {"shop": "later"}))
+        self.assertEqual((self.try_restore(future).returncode, self.configs()), (0, {"shop": "good"}))
 
     def test_wrong_files_are_explained(self):
         self.back_up()
