@@ -1759,6 +1759,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Open File…</source>
         <translation>Datei ö&amp;ffnen…</translation>
     </message>
+    <message>
+        <source>It is not known whether it was created. %1 It is safe to try again.</source>
+        <extracomment>%1: a sentence with the reason.</extracomment>
+        <translation>Es ist nicht bekannt, ob das Anlegen gelungen ist. %1 Sie können es gefahrlos erneut versuchen.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -2191,6 +2196,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Copy the text</source>
         <translation>Text kopieren</translation>
+    </message>
+    <message>
+        <source>It is not known whether %1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Es ist nicht bekannt, ob %1 gespeichert wurde</translation>
     </message>
 </context>
 <context>
@@ -3067,6 +3077,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1 has no certificate that this computer trusts.</source>
         <translation>%1 hat kein Zertifikat, dem dieser Computer vertraut.</translation>
+    </message>
+    <message>
+        <source>The response from %1 (status %2) is not from a Nesoi node. Check the address, and any proxy in front of the node.</source>
+        <extracomment>%1 is an address. %2 is an HTTP status code, such as 302.</extracomment>
+        <translation>Die Antwort von %1 (Status %2) stammt nicht von einem Nesoi-Knoten. Prüfen Sie die Adresse und einen etwaigen Proxy vor dem Knoten.</translation>
     </message>
 </context>
 <context>
@@ -4090,6 +4105,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The warning could not be acknowledged</source>
         <translation>Die Warnung konnte nicht quittiert werden</translation>
     </message>
+    <message>
+        <source>It is not known whether the warning was acknowledged</source>
+        <translation>Es ist nicht bekannt, ob die Warnung quittiert wurde</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
@@ -4611,6 +4630,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Line %L1: %2</source>
         <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
         <translation>Zeile %L1: %2</translation>
+    </message>
+    <message>
+        <source>The response with the secret was lost. Rotate the token to get a new one.</source>
+        <translation>Die Antwort mit dem Secret ging verloren. Rotieren Sie das Token, um ein neues zu erhalten.</translation>
+    </message>
+    <message>
+        <source>The resource has changed since your first attempt, and may already contain your change. Check the difference, so that you do not make the change twice.</source>
+        <translation>Die Ressource hat sich seit Ihrem ersten Versuch geändert und enthält Ihre Änderung vielleicht schon. Prüfen Sie den Unterschied, damit Sie die Änderung nicht zweimal vornehmen.</translation>
     </message>
 </context>
 <context>
@@ -5718,6 +5745,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ResourceWriter</name>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the token is yours, rotate it to get a secret.</source>
+        <extracomment>%1: path of a token.</extracomment>
+        <translation>%1 existiert, vielleicht weil diese Anfrage zweimal angekommen ist. Wenn es Ihr Token ist, rotieren Sie es, um ein Secret zu erhalten.</translation>
+    </message>
+    <message>
+        <source>The same change is already in the history, followed by another one. Check the history before you send it again.</source>
+        <translation>Dieselbe Änderung steht bereits im Verlauf, gefolgt von einer weiteren. Prüfen Sie den Verlauf, bevor Sie sie erneut senden.</translation>
+    </message>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the web-hook is yours, open it and enter its secret again.</source>
+        <extracomment>%1: path of a web-hook.</extracomment>
+        <translation>%1 existiert, vielleicht weil diese Anfrage zweimal angekommen ist. Wenn es Ihr Web-Hook ist, öffnen Sie ihn und geben Sie sein Secret erneut ein.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RightsNotice</name>
     <message>
         <source>Your token has permission to read only some applications.</source>
@@ -6640,6 +6684,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>Version %1 des Secrets %2 ausrollen</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored just before yours</source>
+        <extracomment>%1: a version. %2: path of a secret.</extracomment>
+        <translation>Version %1 von %2 wurde kurz vor Ihrer gespeichert</translation>
+    </message>
+    <message>
+        <source>Your request may have arrived twice. If so, both versions have the same value, and you need only the later one.</source>
+        <translation>Ihre Anfrage ist vielleicht zweimal angekommen. Dann haben beide Versionen denselben Wert, und Sie brauchen nur die spätere.</translation>
     </message>
 </context>
 <context>
@@ -8462,6 +8515,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>Letzte Ä&amp;nderung rückgängig…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::WriteNotice</name>
+    <message>
+        <source>The node that has stored the change is cut off from the majority.</source>
+        <translation>Der Knoten, der die Änderung gespeichert hat, ist von der Mehrheit abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change alone, without the leader.</source>
+        <translation>Der Knoten hat die Änderung allein angenommen, ohne den Leader.</translation>
+    </message>
+    <message>
+        <source>A change through another node may overwrite it, so check the history later.</source>
+        <translation>Eine Änderung über einen anderen Knoten kann sie überschreiben. Prüfen Sie daher später den Verlauf.</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change</source>
+        <translation>Der Knoten hat die Änderung angenommen</translation>
     </message>
 </context>
 </TS>

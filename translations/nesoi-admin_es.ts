@@ -1759,6 +1759,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Open File…</source>
         <translation>&amp;Abrir archivo…</translation>
     </message>
+    <message>
+        <source>It is not known whether it was created. %1 It is safe to try again.</source>
+        <extracomment>%1: a sentence with the reason.</extracomment>
+        <translation>No se sabe si se creó. %1 Puede volver a intentarlo sin riesgo.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -2191,6 +2196,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Copy the text</source>
         <translation>Copiar el texto</translation>
+    </message>
+    <message>
+        <source>It is not known whether %1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>No se sabe si se guardó %1</translation>
     </message>
 </context>
 <context>
@@ -3067,6 +3077,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1 has no certificate that this computer trusts.</source>
         <translation>%1 no tiene un certificado en el que este equipo confíe.</translation>
+    </message>
+    <message>
+        <source>The response from %1 (status %2) is not from a Nesoi node. Check the address, and any proxy in front of the node.</source>
+        <extracomment>%1 is an address. %2 is an HTTP status code, such as 302.</extracomment>
+        <translation>La respuesta de %1 (estado %2) no procede de un nodo de Nesoi. Compruebe la dirección y cualquier proxy situado delante del nodo.</translation>
     </message>
 </context>
 <context>
@@ -4090,6 +4105,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The warning could not be acknowledged</source>
         <translation>No se pudo confirmar la advertencia</translation>
     </message>
+    <message>
+        <source>It is not known whether the warning was acknowledged</source>
+        <translation>No se sabe si se confirmó la advertencia</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
@@ -4611,6 +4630,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Line %L1: %2</source>
         <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
         <translation>Línea %L1: %2</translation>
+    </message>
+    <message>
+        <source>The response with the secret was lost. Rotate the token to get a new one.</source>
+        <translation>Se perdió la respuesta con el secreto. Rote el token para obtener uno nuevo.</translation>
+    </message>
+    <message>
+        <source>The resource has changed since your first attempt, and may already contain your change. Check the difference, so that you do not make the change twice.</source>
+        <translation>El recurso ha cambiado desde su primer intento y puede que ya contenga su cambio. Revise la diferencia para no hacer el cambio dos veces.</translation>
     </message>
 </context>
 <context>
@@ -5718,6 +5745,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ResourceWriter</name>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the token is yours, rotate it to get a secret.</source>
+        <extracomment>%1: path of a token.</extracomment>
+        <translation>%1 existe, quizá porque esta solicitud llegó dos veces. Si el token es suyo, rótelo para obtener un secreto.</translation>
+    </message>
+    <message>
+        <source>The same change is already in the history, followed by another one. Check the history before you send it again.</source>
+        <translation>El mismo cambio ya está en el historial, seguido de otro. Revise el historial antes de volver a enviarlo.</translation>
+    </message>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the web-hook is yours, open it and enter its secret again.</source>
+        <extracomment>%1: path of a web-hook.</extracomment>
+        <translation>%1 existe, quizá porque esta solicitud llegó dos veces. Si el web-hook es suyo, ábralo y vuelva a introducir su secreto.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RightsNotice</name>
     <message>
         <source>Your token has permission to read only some applications.</source>
@@ -6640,6 +6684,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>Desplegar la versión %1 del secreto %2</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored just before yours</source>
+        <extracomment>%1: a version. %2: path of a secret.</extracomment>
+        <translation>La versión %1 de %2 se guardó justo antes que la suya</translation>
+    </message>
+    <message>
+        <source>Your request may have arrived twice. If so, both versions have the same value, and you need only the later one.</source>
+        <translation>Puede que su solicitud haya llegado dos veces. En ese caso, ambas versiones tienen el mismo valor y solo necesita la última.</translation>
     </message>
 </context>
 <context>
@@ -8462,6 +8515,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>Deshacer último camb&amp;io…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::WriteNotice</name>
+    <message>
+        <source>The node that has stored the change is cut off from the majority.</source>
+        <translation>El nodo que guardó el cambio está aislado de la mayoría.</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change alone, without the leader.</source>
+        <translation>El nodo ha aceptado el cambio por su cuenta, sin el líder.</translation>
+    </message>
+    <message>
+        <source>A change through another node may overwrite it, so check the history later.</source>
+        <translation>Un cambio a través de otro nodo puede sobrescribirlo, así que revise el historial más tarde.</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change</source>
+        <translation>El nodo ha aceptado el cambio</translation>
     </message>
 </context>
 </TS>

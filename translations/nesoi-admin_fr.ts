@@ -1759,6 +1759,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Open File…</source>
         <translation>&amp;Ouvrir un fichier…</translation>
     </message>
+    <message>
+        <source>It is not known whether it was created. %1 It is safe to try again.</source>
+        <extracomment>%1: a sentence with the reason.</extracomment>
+        <translation>On ne sait pas si la création a abouti. %1 Vous pouvez réessayer sans risque.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -2191,6 +2196,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Copy the text</source>
         <translation>Copier le texte</translation>
+    </message>
+    <message>
+        <source>It is not known whether %1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>On ne sait pas si %1 a été enregistré</translation>
     </message>
 </context>
 <context>
@@ -3067,6 +3077,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1 has no certificate that this computer trusts.</source>
         <translation>%1 n’a pas de certificat auquel cet ordinateur fait confiance.</translation>
+    </message>
+    <message>
+        <source>The response from %1 (status %2) is not from a Nesoi node. Check the address, and any proxy in front of the node.</source>
+        <extracomment>%1 is an address. %2 is an HTTP status code, such as 302.</extracomment>
+        <translation>La réponse de %1 (statut %2) ne provient pas d’un nœud Nesoi. Vérifiez l’adresse et tout proxy placé devant le nœud.</translation>
     </message>
 </context>
 <context>
@@ -4090,6 +4105,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The warning could not be acknowledged</source>
         <translation>Impossible d’acquitter l’avertissement</translation>
     </message>
+    <message>
+        <source>It is not known whether the warning was acknowledged</source>
+        <translation>On ne sait pas si l’avertissement a été acquitté</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
@@ -4611,6 +4630,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Line %L1: %2</source>
         <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
         <translation>Ligne %L1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The response with the secret was lost. Rotate the token to get a new one.</source>
+        <translation>La réponse contenant le secret a été perdue. Renouvelez le jeton pour en obtenir un nouveau.</translation>
+    </message>
+    <message>
+        <source>The resource has changed since your first attempt, and may already contain your change. Check the difference, so that you do not make the change twice.</source>
+        <translation>La ressource a changé depuis votre première tentative et contient peut-être déjà votre modification. Vérifiez la différence pour ne pas l’appliquer deux fois.</translation>
     </message>
 </context>
 <context>
@@ -5718,6 +5745,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ResourceWriter</name>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the token is yours, rotate it to get a secret.</source>
+        <extracomment>%1: path of a token.</extracomment>
+        <translation>%1 existe, peut-être parce que cette requête est arrivée deux fois. Si ce jeton est le vôtre, renouvelez-le pour obtenir un secret.</translation>
+    </message>
+    <message>
+        <source>The same change is already in the history, followed by another one. Check the history before you send it again.</source>
+        <translation>La même modification figure déjà dans l’historique, suivie d’une autre. Consultez l’historique avant de la renvoyer.</translation>
+    </message>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the web-hook is yours, open it and enter its secret again.</source>
+        <extracomment>%1: path of a web-hook.</extracomment>
+        <translation>%1 existe, peut-être parce que cette requête est arrivée deux fois. Si ce web-hook est le vôtre, ouvrez-le et saisissez de nouveau son secret.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RightsNotice</name>
     <message>
         <source>Your token has permission to read only some applications.</source>
@@ -6640,6 +6684,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>Déployer la version %1 du secret %2</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored just before yours</source>
+        <extracomment>%1: a version. %2: path of a secret.</extracomment>
+        <translation>La version %1 de %2 a été enregistrée juste avant la vôtre</translation>
+    </message>
+    <message>
+        <source>Your request may have arrived twice. If so, both versions have the same value, and you need only the later one.</source>
+        <translation>Votre requête est peut-être arrivée deux fois. Dans ce cas, les deux versions ont la même valeur, et seule la plus récente est nécessaire.</translation>
     </message>
 </context>
 <context>
@@ -8462,6 +8515,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>Annuler &amp;la dernière modification…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::WriteNotice</name>
+    <message>
+        <source>The node that has stored the change is cut off from the majority.</source>
+        <translation>Le nœud qui a enregistré la modification est isolé de la majorité.</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change alone, without the leader.</source>
+        <translation>Le nœud a accepté la modification seul, sans le leader.</translation>
+    </message>
+    <message>
+        <source>A change through another node may overwrite it, so check the history later.</source>
+        <translation>Une modification passant par un autre nœud peut l’écraser. Consultez donc l’historique plus tard.</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change</source>
+        <translation>Le nœud a accepté la modification</translation>
     </message>
 </context>
 </TS>

@@ -1742,6 +1742,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Open File…</source>
         <translation>ファイルを開く(&amp;O)…</translation>
     </message>
+    <message>
+        <source>It is not known whether it was created. %1 It is safe to try again.</source>
+        <extracomment>%1: a sentence with the reason.</extracomment>
+        <translation>作成されたかどうかは不明です。%1 再試行しても問題ありません。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -2170,6 +2175,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Copy the text</source>
         <translation>テキストをコピー</translation>
+    </message>
+    <message>
+        <source>It is not known whether %1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 が保存されたかどうかは不明です</translation>
     </message>
 </context>
 <context>
@@ -3039,6 +3049,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1 has no certificate that this computer trusts.</source>
         <translation>%1 には、このコンピューターが信頼する証明書がありません。</translation>
+    </message>
+    <message>
+        <source>The response from %1 (status %2) is not from a Nesoi node. Check the address, and any proxy in front of the node.</source>
+        <extracomment>%1 is an address. %2 is an HTTP status code, such as 302.</extracomment>
+        <translation>%1 からの応答 (ステータス %2) は Nesoi のノードのものではありません。アドレスと、ノードの手前のプロキシを確認してください。</translation>
     </message>
 </context>
 <context>
@@ -4039,6 +4054,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The warning could not be acknowledged</source>
         <translation>警告を確認済みにできませんでした</translation>
     </message>
+    <message>
+        <source>It is not known whether the warning was acknowledged</source>
+        <translation>警告が確認済みになったかどうかは不明です</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
@@ -4544,6 +4563,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Line %L1: %2</source>
         <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
         <translation>%L1 行目: %2</translation>
+    </message>
+    <message>
+        <source>The response with the secret was lost. Rotate the token to get a new one.</source>
+        <translation>シークレットを含む応答が失われました。トークンをローテーションして新しいものを取得してください。</translation>
+    </message>
+    <message>
+        <source>The resource has changed since your first attempt, and may already contain your change. Check the difference, so that you do not make the change twice.</source>
+        <translation>最初の試行の後にリソースが変更されており、あなたの変更が既に含まれている可能性があります。同じ変更を 2 回行わないよう、差分を確認してください。</translation>
     </message>
 </context>
 <context>
@@ -5637,6 +5664,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ResourceWriter</name>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the token is yours, rotate it to get a secret.</source>
+        <extracomment>%1: path of a token.</extracomment>
+        <translation>%1 は既に存在します。このリクエストが 2 回届いた可能性があります。自分のトークンであれば、ローテーションしてシークレットを取得してください。</translation>
+    </message>
+    <message>
+        <source>The same change is already in the history, followed by another one. Check the history before you send it again.</source>
+        <translation>同じ変更が既に履歴にあり、その後に別の変更があります。再送信する前に履歴を確認してください。</translation>
+    </message>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the web-hook is yours, open it and enter its secret again.</source>
+        <extracomment>%1: path of a web-hook.</extracomment>
+        <translation>%1 は既に存在します。このリクエストが 2 回届いた可能性があります。自分の Web フックであれば、開いてシークレットを入力し直してください。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RightsNotice</name>
     <message>
         <source>Your token has permission to read only some applications.</source>
@@ -6553,6 +6597,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>シークレット %2 のバージョン %1 のロールアウト</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored just before yours</source>
+        <extracomment>%1: a version. %2: path of a secret.</extracomment>
+        <translation>あなたのバージョンの直前に %2 のバージョン %1 が保存されました</translation>
+    </message>
+    <message>
+        <source>Your request may have arrived twice. If so, both versions have the same value, and you need only the later one.</source>
+        <translation>リクエストが 2 回届いた可能性があります。その場合、両方のバージョンの値は同じで、必要なのは新しい方だけです。</translation>
     </message>
 </context>
 <context>
@@ -8350,6 +8403,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>最後の変更を元に戻す(&amp;Z)…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::WriteNotice</name>
+    <message>
+        <source>The node that has stored the change is cut off from the majority.</source>
+        <translation>変更を保存したノードは過半数から切り離されています。</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change alone, without the leader.</source>
+        <translation>ノードはリーダーを介さず、単独で変更を受け付けました。</translation>
+    </message>
+    <message>
+        <source>A change through another node may overwrite it, so check the history later.</source>
+        <translation>別のノード経由の変更で上書きされる可能性があるため、後で履歴を確認してください。</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change</source>
+        <translation>ノードは変更を受け付けました</translation>
     </message>
 </context>
 </TS>

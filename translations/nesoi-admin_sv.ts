@@ -1759,6 +1759,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Open File…</source>
         <translation>Öppna &amp;fil…</translation>
     </message>
+    <message>
+        <source>It is not known whether it was created. %1 It is safe to try again.</source>
+        <extracomment>%1: a sentence with the reason.</extracomment>
+        <translation>Det är okänt om det gick att skapa. %1 Det är säkert att försöka igen.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -2191,6 +2196,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Copy the text</source>
         <translation>Kopiera texten</translation>
+    </message>
+    <message>
+        <source>It is not known whether %1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Det är okänt om %1 sparades</translation>
     </message>
 </context>
 <context>
@@ -3067,6 +3077,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1 has no certificate that this computer trusts.</source>
         <translation>%1 har inget certifikat som den här datorn litar på.</translation>
+    </message>
+    <message>
+        <source>The response from %1 (status %2) is not from a Nesoi node. Check the address, and any proxy in front of the node.</source>
+        <extracomment>%1 is an address. %2 is an HTTP status code, such as 302.</extracomment>
+        <translation>Svaret från %1 (status %2) kommer inte från en Nesoi-nod. Kontrollera adressen och en eventuell proxy framför noden.</translation>
     </message>
 </context>
 <context>
@@ -4090,6 +4105,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The warning could not be acknowledged</source>
         <translation>Varningen kunde inte kvitteras</translation>
     </message>
+    <message>
+        <source>It is not known whether the warning was acknowledged</source>
+        <translation>Det är okänt om varningen kvitterades</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
@@ -4611,6 +4630,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Line %L1: %2</source>
         <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
         <translation>Rad %L1: %2</translation>
+    </message>
+    <message>
+        <source>The response with the secret was lost. Rotate the token to get a new one.</source>
+        <translation>Svaret med hemligheten gick förlorat. Rotera token för att få en ny.</translation>
+    </message>
+    <message>
+        <source>The resource has changed since your first attempt, and may already contain your change. Check the difference, so that you do not make the change twice.</source>
+        <translation>Resursen har ändrats sedan ditt första försök och kan redan innehålla din ändring. Kontrollera skillnaden, så att du inte gör ändringen två gånger.</translation>
     </message>
 </context>
 <context>
@@ -5718,6 +5745,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ResourceWriter</name>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the token is yours, rotate it to get a secret.</source>
+        <extracomment>%1: path of a token.</extracomment>
+        <translation>%1 finns, kanske för att begäran kom fram två gånger. Om det är din token, rotera den för att få en hemlighet.</translation>
+    </message>
+    <message>
+        <source>The same change is already in the history, followed by another one. Check the history before you send it again.</source>
+        <translation>Samma ändring finns redan i historiken, följd av en annan. Kontrollera historiken innan du skickar den igen.</translation>
+    </message>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the web-hook is yours, open it and enter its secret again.</source>
+        <extracomment>%1: path of a web-hook.</extracomment>
+        <translation>%1 finns, kanske för att begäran kom fram två gånger. Om det är din webbhook, öppna den och ange hemligheten igen.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RightsNotice</name>
     <message>
         <source>Your token has permission to read only some applications.</source>
@@ -6640,6 +6684,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>Rulla ut version %1 av hemligheten %2</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored just before yours</source>
+        <extracomment>%1: a version. %2: path of a secret.</extracomment>
+        <translation>Version %1 av %2 sparades strax före din</translation>
+    </message>
+    <message>
+        <source>Your request may have arrived twice. If so, both versions have the same value, and you need only the later one.</source>
+        <translation>Din begäran kan ha kommit fram två gånger. I så fall har båda versionerna samma värde, och du behöver bara den senare.</translation>
     </message>
 </context>
 <context>
@@ -8462,6 +8515,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>Ångra senaste &amp;ändringen…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::WriteNotice</name>
+    <message>
+        <source>The node that has stored the change is cut off from the majority.</source>
+        <translation>Noden som har sparat ändringen är avskuren från majoriteten.</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change alone, without the leader.</source>
+        <translation>Noden har godtagit ändringen på egen hand, utan ledaren.</translation>
+    </message>
+    <message>
+        <source>A change through another node may overwrite it, so check the history later.</source>
+        <translation>En ändring via en annan nod kan skriva över den, så kontrollera historiken senare.</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change</source>
+        <translation>Noden har godtagit ändringen</translation>
     </message>
 </context>
 </TS>

@@ -1742,6 +1742,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Open File…</source>
         <translation>打开文件(&amp;O)…</translation>
     </message>
+    <message>
+        <source>It is not known whether it was created. %1 It is safe to try again.</source>
+        <extracomment>%1: a sentence with the reason.</extracomment>
+        <translation>无法确定是否已创建。%1 可以放心重试。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -2170,6 +2175,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Copy the text</source>
         <translation>复制文本</translation>
+    </message>
+    <message>
+        <source>It is not known whether %1 was saved</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>无法确定 %1 是否已保存</translation>
     </message>
 </context>
 <context>
@@ -3039,6 +3049,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>%1 has no certificate that this computer trusts.</source>
         <translation>%1 没有此计算机信任的证书。</translation>
+    </message>
+    <message>
+        <source>The response from %1 (status %2) is not from a Nesoi node. Check the address, and any proxy in front of the node.</source>
+        <extracomment>%1 is an address. %2 is an HTTP status code, such as 302.</extracomment>
+        <translation>来自 %1 的响应（状态 %2）并非出自 Nesoi 节点。请检查地址以及节点前面的代理。</translation>
     </message>
 </context>
 <context>
@@ -4039,6 +4054,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The warning could not be acknowledged</source>
         <translation>无法确认该警告</translation>
     </message>
+    <message>
+        <source>It is not known whether the warning was acknowledged</source>
+        <translation>无法确定该警告是否已确认</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
@@ -4544,6 +4563,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Line %L1: %2</source>
         <extracomment>%1: the number of a line. %2: a warning about it.</extracomment>
         <translation>第 %L1 行：%2</translation>
+    </message>
+    <message>
+        <source>The response with the secret was lost. Rotate the token to get a new one.</source>
+        <translation>包含密钥的响应已丢失。请轮换令牌以获取新密钥。</translation>
+    </message>
+    <message>
+        <source>The resource has changed since your first attempt, and may already contain your change. Check the difference, so that you do not make the change twice.</source>
+        <translation>自您首次尝试以来，该资源已发生变化，可能已包含您的更改。请检查差异，以免重复更改。</translation>
     </message>
 </context>
 <context>
@@ -5637,6 +5664,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ResourceWriter</name>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the token is yours, rotate it to get a secret.</source>
+        <extracomment>%1: path of a token.</extracomment>
+        <translation>%1 已存在，可能是因为此请求到达了两次。如果这是您的令牌，请轮换它以获取密钥。</translation>
+    </message>
+    <message>
+        <source>The same change is already in the history, followed by another one. Check the history before you send it again.</source>
+        <translation>历史记录中已有相同的更改，其后还有另一项更改。再次发送前，请先检查历史记录。</translation>
+    </message>
+    <message>
+        <source>%1 exists, perhaps because this request arrived twice. If the web-hook is yours, open it and enter its secret again.</source>
+        <extracomment>%1: path of a web-hook.</extracomment>
+        <translation>%1 已存在，可能是因为此请求到达了两次。如果这是您的网络钩子，请打开它并重新输入密钥。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RightsNotice</name>
     <message>
         <source>Your token has permission to read only some applications.</source>
@@ -6553,6 +6597,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Roll out version %1 of the secret %2</source>
         <translation>灰度发布密钥 %2 的版本 %1</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored just before yours</source>
+        <extracomment>%1: a version. %2: path of a secret.</extracomment>
+        <translation>%2 的版本 %1 恰在您的版本之前保存</translation>
+    </message>
+    <message>
+        <source>Your request may have arrived twice. If so, both versions have the same value, and you need only the later one.</source>
+        <translation>您的请求可能到达了两次。如果是这样，两个版本的值相同，您只需要较新的那个。</translation>
     </message>
 </context>
 <context>
@@ -8350,6 +8403,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
         <translation>撤销上次更改(&amp;Z)…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::WriteNotice</name>
+    <message>
+        <source>The node that has stored the change is cut off from the majority.</source>
+        <translation>保存此更改的节点已与多数节点失去联系。</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change alone, without the leader.</source>
+        <translation>节点未经领导者，独自接受了此更改。</translation>
+    </message>
+    <message>
+        <source>A change through another node may overwrite it, so check the history later.</source>
+        <translation>通过其他节点进行的更改可能会覆盖它，请稍后检查历史记录。</translation>
+    </message>
+    <message>
+        <source>The node has accepted the change</source>
+        <translation>节点已接受更改</translation>
     </message>
 </context>
 </TS>

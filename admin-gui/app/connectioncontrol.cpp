@@ -227,7 +227,7 @@ void ConnectionControl::showFailOverBanner(const ConnectionState &state)
 {
     const ConnectionState before = std::exchange(m_before, state);
     if (state.phase != ConnectionState::Phase::Online || before.reason.isEmpty() || before.node.host.isEmpty()
-        || before.node == state.node)
+        || before.node.withoutIp() == state.node.withoutIp())
         return;
     Banner banner;
     banner.severity = Banner::Severity::Info;

@@ -3,6 +3,8 @@
 
 #include "rejectingproxy.h"
 
+#include "../patience.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -47,6 +49,29 @@ QByteArray RejectingProxy::editResponse(QByteArray bytes) const
     return m_reportsOldRelease ? QString::fromLatin1(bytes).replace(version, QStringLiteral("0.1.")).toLatin1() : bytes;
 }
 
+QByteArray RejectingProxy::refusalOf(const QByteArray &request) const
+{
+    QByteArray fields = "Content-Type: application/problem+json";
+    QByteArray body = R"({"type": "urn:nesoi:problem:refused", "status": )" + m_status.first(3) + '}';
+    if (m_showsPage) {
+        fields = "Content-Type: text/html\r\nCache-Control: no-cache\r\nLocation: /sign-in";
+        body = "<html>Sign in</html>";
+    } else if (m_status.startsWith('2')) {
+        fields = "Content-Type: application/json\r\nCache-Control: no-cache";
+        body.clear();
+    }
+    return "HTTP/1.1 " + m_status + "\r\n" + fields + "\r\nContent-Length: " + QByteArray::number(body.size())
+        + "\r\n\r\n" + (request.startsWith("HEAD") ? QByteArray() : body);
+}
+
+void RejectingProxy::sendAndDropResponse(const QByteArray &request) const
+{
+    QTcpSocket node;
+    node.connectToHost(QHostAddress::LocalHost, m_nodePort);
+    node.write(request);
+    node.waitForReadyRead(testPatienceMs);
+}
+
 void RejectingProxy::pass(QTcpSocket *client, QTcpSocket *node)
 {
     // The body can arrive after its head, and must not reach the node alone.
@@ -61,12 +86,18 @@ void RejectingProxy::pass(QTcpSocket *client, QTcpSocket *node)
     m_requests.append(bytes);
     const bool isRejected
         = std::ranges::any_of(m_rejected, [&](const QByteArray &request) { return bytes.startsWith(request); });
+    if (isRejected && m_inBetween) {
+        sendAndDropResponse(bytes);
+        m_inBetween();
+        node->write(bytes);
+        return;
+    }
     if (isRejected && m_status.isEmpty()) {
         disconnect(node, &QTcpSocket::readyRead, client, nullptr);
         connect(node, &QTcpSocket::readyRead, client, &QTcpSocket::abort);
     }
     if (isRejected && !m_status.isEmpty())
-        client->write("HTTP/1.1 " + m_status + "\r\nContent-Length: 0\r\n\r\n");
+        client->write(refusalOf(bytes));
     else
         node->write(bytes); // QTcpSocket keeps the data until it is connected.
 }

@@ -7,11 +7,13 @@
 #include <QTcpServer>
 #include <QTcpSocket>
 
+#include <functional>
+
 namespace nesoi
 {
 
 /// A proxy for a node that refuses certain requests. It responds with 404, as an older node does if it does not know
-/// the path, or with another status.
+/// the path, or with another status. It can also lose their responses, send them twice, or respond with its own page.
 ///
 /// Threads: one, with Qt's event loop.
 class RejectingProxy : public QObject
@@ -30,16 +32,25 @@ public:
     void reportOldRelease() { m_reportsOldRelease = true; }
     /// Adds a header, such as "Name: value", to each response with the status 200. Empty: none.
     void setAddedHeader(const QByteArray &header) { m_addedHeader = header; }
+    void setRejected(const QByteArrayList &rejected) { m_rejected = rejected; }
+    /// Responds with a sign-in page, instead of imitating a node.
+    void showPage() { m_showsPage = true; }
+    /// Sends the requests twice instead of refusing them, and passes on only the second response.
+    void repeat(const std::function<void()> &inBetween = [] {}) { m_inBetween = inBetween; }
 
 private:
     void accept();
     void pass(QTcpSocket *client, QTcpSocket *node);
     [[nodiscard]] QByteArray editResponse(QByteArray bytes) const;
+    [[nodiscard]] QByteArray refusalOf(const QByteArray &request) const;
+    void sendAndDropResponse(const QByteArray &request) const;
 
     const quint16 m_nodePort;
-    const QByteArrayList m_rejected;
+    QByteArrayList m_rejected;
     const QByteArray m_status;
     bool m_reportsOldRelease = false;
+    bool m_showsPage = false;
+    std::function<void()> m_inBetween;
     QByteArray m_addedHeader;
     QByteArrayList m_requests;
     QTcpServer m_server;

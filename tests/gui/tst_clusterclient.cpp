@@ -195,7 +195,8 @@ void ClusterClientTest::rejectsServersThatAreNotNodes()
 {
     NodeProcess node;
     QVERIFY(node.start());
-    const RejectingProxy proxy(node.port(), {"GET /"});
+    RejectingProxy proxy(node.port(), {"GET /"});
+    proxy.showPage();
     ClusterClient client;
     client.connectTo({{u"127.0.0.1"_s, proxy.port()}});
     QVERIFY(waitForPhase(client, Phase::Offline));
@@ -480,7 +481,9 @@ void ClusterClientTest::readsChunksOnlyIfAllArrive()
         QTcpSocket *socket = server.nextPendingConnection();
         connect(socket, &QTcpSocket::readyRead, socket, [socket, chunks] {
             socket->readAll();
-            socket->write("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + chunks);
+            socket->write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nCache-Control: no-cache\r\n"
+                          "Transfer-Encoding: chunked\r\n\r\n"
+                          + chunks);
             socket->disconnectFromHost();
         });
     });

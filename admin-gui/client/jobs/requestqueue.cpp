@@ -41,13 +41,15 @@ QByteArray printInBatch(const ApiRequest &request)
         + member("body", request.body) + '}';
 }
 
-ApiResponse parseInBatch(const ConfigValue &value, const NodeAddress &node)
+ApiResponse parseInBatch(const ConfigValue &value, const ApiResponse &batch)
 {
     const auto text = [&value](std::string_view key) {
         const ConfigValue *member = value.find(key);
         return member ? toByteArray(member->text) : QByteArray();
     };
-    ApiResponse response{.status = text("status").toInt(), .etag = text("etag"), .body = text("body"), .node = node};
+    ApiResponse response{
+        .status = text("status").toInt(), .etag = text("etag"), .body = text("body"), .node = batch.node};
+    response.risk = std::max(batch.risk, text("decided_by") == "node" ? WriteRisk::DecidedAlone : WriteRisk::None);
     response.warnings = WarningHeaders{value.at("warning").text, printCompact(value.at("warning_fields"))}.parse();
     if (!response.ok())
         response.problem = parseProblem(response.body);
@@ -153,8 +155,10 @@ void RequestQueue::receive(const Batch &batch, const ApiResponse &response)
 {
     if (batch.size() == 1)
         return batch.first().callback(response);
-    const bool isRefused = response.status >= 400 && response.status < 500; // Nothing of the batch was done.
-    m_usesBatches = m_usesBatches && response.status != 404; // Compat(0.1.0): such nodes have no batches.
+    // A proxy may refuse a batch for its size or its path, and still pass single requests on.
+    const int status = response.error ? response.error->foreignStatus : response.status;
+    const bool isRefused = status >= 400 && status < 500;
+    m_usesBatches = m_usesBatches && status != 404; // Compat(0.1.0): such nodes have no batches.
     const auto json = parseStrictJson(asStd(response.body));
     const ConfigValue *list = json ? json->find("responses") : nullptr;
     const bool isComplete = list && std::ssize(list->children) == batch.size();
@@ -162,7 +166,7 @@ void RequestQueue::receive(const Batch &batch, const ApiResponse &response)
     if (response.ok() && !isComplete)
         failure = {.error = NetworkError{NetworkError::Kind::Lost, tr("The response of the node is incomplete.")}};
     for (qsizetype i = 0; i < batch.size(); ++i) {
-        const ApiResponse one = isComplete ? parseInBatch(list->children.at(size_t(i)), response.node) : failure;
+        const ApiResponse one = isComplete ? parseInBatch(list->children.at(size_t(i)), response) : failure;
         // Only a single PUT may exceed the limits with a text that the resource once had.
         if (!isRefused && one.status != 400 && one.status != 413)
             batch.at(i).callback(one);

@@ -115,6 +115,14 @@ QString ApiResponse::reason() const
         .arg(QString::number(status), QString::fromLatin1(reasonPhrase(status)));
 }
 
+bool mayBeWritten(QByteArrayView path, const ApiResponse &response)
+{
+    if (response.error)
+        return response.error->mayBeProcessed();
+    // A write that ends the user's own token makes the node refuse its repetition.
+    return response.hasProblem("too-few-copies") || (response.status == 401 && path.startsWith("/tokens/"));
+}
+
 std::optional<Problem> parseProblem(const QByteArray &body)
 {
     const ApiProblem problem = ApiProblem::parse(asStd(body));

@@ -64,20 +64,32 @@ struct NetworkError {
         Lost, ///< The connection ended before the response was complete. A write may or may not have happened.
         Timeout, ///< No complete response in time. A write may or may not have happened.
         TooLarge, ///< The response exceeds RequestLimits::maxResponseBytes.
+        /// The response is not from a node, but for example from a proxy. A write may or may not have happened.
+        Foreign,
     };
 
     Kind kind = Kind::NotConnected;
     QString reason; ///< One sentence for the user, translated.
+    int foreignStatus = 0; ///< The HTTP status code of a Foreign response.
 
     /// Returns whether the node may have processed the request, although its response did not arrive.
     [[nodiscard]] bool mayBeProcessed() const
     {
-        return kind == Kind::Lost || kind == Kind::Timeout || kind == Kind::TooLarge;
+        return kind == Kind::Lost || kind == Kind::Timeout || kind == Kind::TooLarge || kind == Kind::Foreign;
     }
     bool operator==(const NetworkError &) const = default;
 };
 
+/// Why a write that has succeeded may still be overwritten by one that has not seen it. The greater risks come last.
+enum class WriteRisk : quint8 {
+    None,
+    DecidedAlone, ///< The node has checked the condition without the leader.
+    CutOff, ///< The node is cut off from the majority.
+};
+
 /// The result of a request: either a response of the node or a NetworkError.
+///
+/// Qt and proxies may send any request twice without a notice, so this may be the response to a repetition.
 struct ApiResponse {
     int status = 0; ///< HTTP status code. 0 if there is an error.
     QByteArray etag{}; ///< Entity tag with its quotes. Empty if the response has none.
@@ -89,6 +101,7 @@ struct ApiResponse {
     bool didWait = false; ///< The node supports the `Prefer: wait` of the request.
     bool lacksHistory = false; ///< The header Nesoi-History: versions are missing.
     ApiWarnings warnings{};
+    WriteRisk risk = WriteRisk::None;
 
     [[nodiscard]] bool ok() const { return status >= 200 && status < 300; }
     [[nodiscard]] bool isConflict() const { return status == 412 || status == 409; }
@@ -98,6 +111,9 @@ struct ApiResponse {
     /// Returns whether the response is an error of this type or subtype.
     [[nodiscard]] bool hasProblem(ProblemName name) const { return problem && problem->is(name); }
 };
+
+/// Returns whether a write to this path may have happened, although its response is no success.
+[[nodiscard]] bool mayBeWritten(QByteArrayView path, const ApiResponse &response);
 
 /// Parses the body of an application/problem+json response. Returns nothing if it is invalid.
 [[nodiscard]] std::optional<Problem> parseProblem(const QByteArray &body);

@@ -4,6 +4,7 @@
 #include "client/transport/clusterclient.h"
 
 #include "client/transport/clusterparser.h"
+#include "client/transport/namelookup.h"
 #include "client/transport/openidlogin.h"
 #include "resource/canonicaljson.h"
 #include "resource/policy.h"
@@ -12,6 +13,7 @@
 #include <QJsonObject>
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 using namespace std::chrono_literals;
@@ -73,6 +75,7 @@ void ClusterClient::connectTo(const QList<NodeAddress> &addresses, const Credent
     leaveEntryNode();
     setGivenNodes(addresses);
     m_members = members;
+    m_interceptedNodes.clear();
     m_chosenNode.reset();
     followCredentials(credentials);
     m_status = {};
@@ -96,6 +99,7 @@ void ClusterClient::setGivenNodes(const QList<NodeAddress> &addresses)
     if (m_givenNodes == addresses)
         return;
     m_givenNodes = addresses;
+    m_nodesOfNames.clear();
     Q_EMIT targetChanged();
 }
 
@@ -181,8 +185,11 @@ QList<NodeAddress> ClusterClient::knownNodes() const
         }
     };
     addMembers(true);
-    for (const NodeAddress &node : m_givenNodes)
+    for (const NodeAddress &node : m_givenNodes) {
         addOnce(nodes, node);
+        for (const NodeAddress &one : m_nodesOfNames.value(node))
+            addOnce(nodes, one);
+    }
     for (const NodeAddress &node : m_members.addresses)
         addOnce(nodes, node);
     addMembers(false);
@@ -224,6 +231,10 @@ RequestHandle ClusterClient::send(const ApiRequest &request, const QObject *cont
     auto receive = [this, callback = std::move(callback)](const ApiResponse &response) {
         if (response.hasProblem("no-data"))
             searchForBetterNode(response.reason());
+        if (response.error && response.error->kind == NetworkError::Kind::Foreign) {
+            addOnce(m_interceptedNodes, response.node);
+            searchForBetterNode(response.reason(), m_interceptedNodes);
+        }
         callback(response);
     };
     return sendTo(m_state.node, request, context, std::move(receive), limits);
@@ -252,16 +263,34 @@ void ClusterClient::setState(ConnectionState state)
 void ClusterClient::search()
 {
     searchAmong(knownNodes());
+    for (const NodeAddress &name : std::as_const(m_givenNodes))
+        NameLookup::start(name, *this, [this, name](const QList<NodeAddress> &nodes) { setNodesOfName(name, nodes); });
+}
+
+/// A search that is in progress also tries the new ones.
+void ClusterClient::setNodesOfName(const NodeAddress &name, const QList<NodeAddress> &nodes)
+{
+    if (!m_givenNodes.contains(name))
+        return;
+    const QList<NodeAddress> known = std::exchange(m_nodesOfNames[name], nodes);
+    if (m_probes.empty())
+        return;
+    std::ranges::copy_if(nodes, std::back_inserter(m_candidates),
+                         [&known](const NodeAddress &node) { return !known.contains(node); });
+    if (!m_nextProbe.isActive())
+        m_nextProbe.start(probeDelay);
 }
 
 /// Leaves the entry node only if another node responds that is neither cut off nor stale.
-void ClusterClient::searchForBetterNode(const QString &reason)
+void ClusterClient::searchForBetterNode(const QString &reason, const QList<NodeAddress> &excluded)
 {
     if (!isOnline() || !m_probes.empty() || !m_searchPause.hasExpired())
         return;
     m_leaveReason = reason;
     m_searchPause.setRemainingTime(maxBackoff);
-    searchAmong(knownNodes().sliced(1)); // The first one is the entry node.
+    QList<NodeAddress> nodes = knownNodes().sliced(1); // The first one is the entry node.
+    nodes.removeIf([&excluded](const NodeAddress &node) { return excluded.contains(node); });
+    searchAmong(nodes);
 }
 
 void ClusterClient::searchAmong(const QList<NodeAddress> &nodes)
@@ -329,7 +358,8 @@ QString ClusterClient::rejectionReason(const NodeAddress &node, const ApiRespons
     if (!status)
         return tr("%1 responds, but it is not a Nesoi node.").arg(node.toText());
     // The user vouches for the given addresses. Those of former members may be in use for another cluster by now.
-    const bool isStranger = !m_givenNodes.contains(node) && status->self != m_status.self && !m_members.areIn(*status);
+    const bool isStranger
+        = !m_givenNodes.contains(node.withoutIp()) && status->self != m_status.self && !m_members.areIn(*status);
     if (isStranger || (!m_status.self.isEmpty() && status->cluster != m_status.cluster))
         return tr("%1 belongs to another cluster, “%2”.").arg(node.toText(), status->cluster);
     return {};

@@ -12,6 +12,7 @@
 
 #include <QDateTime>
 #include <QDeadlineTimer>
+#include <QHash>
 #include <QList>
 #include <QObject>
 #include <QStringList>
@@ -71,7 +72,8 @@ enum class Readable : quint8 { Nothing, Some, All };
 /// stream of the entry node. If there is none, it uses long polling.
 ///
 /// A node that is cut off becomes the entry node only if the search finds no other. While the entry node is cut off or
-/// lacks the data of the cluster, the client uses it and searches for a better one.
+/// lacks the data of the cluster, the client uses it and searches for a better one. It also searches if a response is
+/// not from a node.
 ///
 /// Threads: one, with Qt's event loop, which it never blocks.
 class ClusterClient : public QObject
@@ -169,8 +171,9 @@ private:
     void followCredentials(const Credentials &credentials);
     void setState(ConnectionState state);
     void search();
+    void setNodesOfName(const NodeAddress &name, const QList<NodeAddress> &nodes);
     void searchFrom(const NodeAddress &node);
-    void searchForBetterNode(const QString &reason);
+    void searchForBetterNode(const QString &reason, const QList<NodeAddress> &excluded = {});
     void searchAmong(const QList<NodeAddress> &nodes); ///< Tries the nodes in this order.
     void probeNext();
     void processProbeResponse(const NodeAddress &node, const ApiResponse &response);
@@ -195,6 +198,7 @@ private:
     CollectionWatch m_watch{m_credentials};
 
     QList<NodeAddress> m_givenNodes;
+    QHash<NodeAddress, QList<NodeAddress>> m_nodesOfNames; ///< For the given names with several addresses
     KnownMembers m_members;
     ConnectionState m_state;
     ClusterStatus m_status;
@@ -205,6 +209,9 @@ private:
     bool m_isPlainHttpRefused = false; ///< By a node of this search
     std::optional<std::pair<NodeAddress, ClusterStatus>> m_outdatedNode; ///< The first one that this search has found
     std::optional<NodeAddress> m_chosenNode; ///< The user wants this node, although it may be cut off or stale.
+    /// Something else has responded in their place. They are remembered, because a proxy that blocks one request on all
+    /// nodes would otherwise make the client switch for ever.
+    QList<NodeAddress> m_interceptedNodes;
     QString m_leaveReason; ///< Why the client searches while it is online
     QDeadlineTimer m_searchPause; ///< Until it expires, no search begins while the client is online.
 

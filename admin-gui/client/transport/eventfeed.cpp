@@ -31,7 +31,7 @@ void EventFeed::open(const NodeAddress &node, const QByteArray &lastEventId)
     ApiRequest apiRequest;
     apiRequest.path = "/events";
     apiRequest.query = {{"path", "/"}};
-    QNetworkRequest request(apiRequest.url(node));
+    QNetworkRequest request = networkRequestTo(node, apiRequest.url(node));
     request.setRawHeader("Accept", "text/event-stream");
     if (!lastEventId.isEmpty())
         request.setRawHeader("Last-Event-ID", lastEventId);

@@ -3,6 +3,9 @@
 
 #include "client/transport/httpclient.h"
 
+#include "common/api/problems/origin.h"
+#include "resource/canonicaljson.h"
+
 #include <QCoreApplication>
 #include <QNetworkReply>
 #include <QNetworkRequest>
@@ -40,6 +43,27 @@ QNetworkReply *start(QNetworkAccessManager &network, const QNetworkRequest &requ
         return network.deleteResource(request);
     }
     Q_UNREACHABLE();
+}
+
+bool isReplyOfNode(const QNetworkReply &reply, int status, const QByteArray &body)
+{
+    const QByteArray type = reply.rawHeader("Content-Type");
+    const QByteArray cacheControl = reply.rawHeader("Cache-Control");
+    const QByteArray etag = reply.rawHeader("ETag");
+    return isFromNode({.status = status,
+                       .contentType = asStd(type),
+                       .cacheControl = asStd(cacheControl),
+                       .entityTag = asStd(etag),
+                       .hasUsersText = reply.hasRawHeader("Nesoi-Format") || reply.hasRawHeader("Nesoi-Secret-Version"),
+                       .body = asStd(body)});
+}
+
+NetworkError foreignResponseError(const NodeAddress &node, int status)
+{
+    //: %1 is an address. %2 is an HTTP status code, such as 302.
+    const QString text = HttpClient::tr("The response from %1 (status %2) is not from a Nesoi node. Check the address, "
+                                        "and any proxy in front of the node.");
+    return {NetworkError::Kind::Foreign, text.arg(node.toText(), QString::number(status)), status};
 }
 
 } // namespace
@@ -95,7 +119,7 @@ HttpClient::~HttpClient()
 RequestHandle HttpClient::send(const NodeAddress &node, const ApiRequest &request, const QObject *context,
                                Callback callback, const RequestLimits &limits)
 {
-    QNetworkRequest networkRequest(request.url(node));
+    QNetworkRequest networkRequest = networkRequestTo(node, request.url(node));
     if (!request.ifMatch.isEmpty())
         networkRequest.setRawHeader("If-Match", request.ifMatch);
     if (!request.ifNoneMatch.isEmpty())
@@ -125,6 +149,18 @@ void HttpClient::failAll(const QString &reason)
     const NetworkError error{NetworkError::Kind::Lost, reason};
     for (PendingRequest *pending : findChildren<PendingRequest *>(Qt::FindDirectChildrenOnly))
         QTimer::singleShot(0, pending, [pending, error] { pending->finish({.error = error}); });
+}
+
+QNetworkRequest networkRequestTo(const NodeAddress &node, QUrl url)
+{
+    QNetworkRequest request;
+    if (!node.ip.isEmpty()) {
+        request.setRawHeader("Host", url.authority(QUrl::FullyEncoded).toLatin1());
+        request.setPeerVerifyName(node.host);
+        url.setHost(node.ip);
+    }
+    request.setUrl(url);
+    return request;
 }
 
 NetworkError networkErrorOf(const QNetworkReply &reply, const NodeAddress &node)
@@ -238,6 +274,14 @@ void PendingRequest::finished()
         finish({.error = networkErrorOf(*m_reply, m_node)});
         return;
     }
+    if (m_needsNode && !isReplyOfNode(*m_reply, response.status, m_body)) {
+        finish({.error = foreignResponseError(m_node, response.status)});
+        return;
+    }
+    if (m_reply->rawHeader("Nesoi-Cut-Off") == "true")
+        response.risk = WriteRisk::CutOff;
+    else if (m_reply->rawHeader("Nesoi-Decided-By") == "node")
+        response.risk = WriteRisk::DecidedAlone;
     response.etag = m_reply->rawHeader("ETag");
     response.warnings = WarningHeaders{m_reply->rawHeader("Nesoi-Warning").toStdString(),
                                        m_reply->rawHeader("Nesoi-Warning-Fields").toStdString()}

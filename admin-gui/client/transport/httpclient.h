@@ -47,7 +47,7 @@ struct RequestLimits {
 };
 
 /// Sends requests to nodes over HTTP/1.1, without proxies, redirects, cookies or a cache. Each request has a timeout
-/// and a maximum response size.
+/// and a maximum response size. A response that is not from a node becomes a NetworkError, without its status and body.
 ///
 /// context: never null. The event loop calls the callback exactly once, never from within send(). It is not called if
 /// the request was cancelled or its context was destroyed.
@@ -77,6 +77,8 @@ private:
     NodeNetwork m_network;
 };
 
+/// Returns a request for this URL of the node. If the node has an `ip`, TLS and the header Host still use its name.
+[[nodiscard]] QNetworkRequest networkRequestTo(const NodeAddress &node, QUrl url);
 /// Returns why a request got no response.
 [[nodiscard]] NetworkError networkErrorOf(const QNetworkReply &reply, const NodeAddress &node);
 /// Aborts and deletes the reply, if there is one, and clears the pointer. The receiver gets no more signals from it.
@@ -91,6 +93,7 @@ public:
     PendingRequest(NodeAddress node, const QObject *context, HttpClient::Callback callback, QObject *parent);
     ~PendingRequest() override;
 
+    void acceptAnyServer() { m_needsNode = false; } ///< For a request that is not meant for a node.
     void setReply(QNetworkReply *reply, const RequestLimits &limits);
     void finish(ApiResponse response); ///< Calls the callback and deletes this object.
     void cancel(); ///< Deletes this object without calling the callback.
@@ -106,6 +109,7 @@ private:
     QPointer<QNetworkReply> m_reply;
     QByteArray m_body;
     qsizetype m_maxBytes = 0;
+    bool m_needsNode = true;
 };
 
 } // namespace nesoi

@@ -127,6 +127,7 @@ void OpenIdLogin::send(const IssuerRequest &wanted)
     const QByteArray form = QByteArray::fromStdString(wanted.form);
     auto *pending
         = new PendingRequest({url.host(), static_cast<quint16>(url.port(443)), true}, this, receive, &m_network);
+    pending->acceptAnyServer();
     pending->setReply(form.isEmpty() ? m_network.get(request) : m_network.post(request, form),
                       {.timeout = IssuerRequest::timeout, .maxResponseBytes = IssuerRequest::maxResponseBytes});
     m_request = RequestHandle(pending);

@@ -76,12 +76,13 @@ void RequestDialog::send(ApiRequest request, const HttpClient::Callback &succeed
     showProblem({});
     setCursor(Qt::BusyCursor);
     request.reason = reason().toUtf8();
-    m_request = m_client.send(request, this, [this, succeeded](const ApiResponse &response) {
+    m_request = m_client.send(request, this, [this, request, succeeded](const ApiResponse &response) {
         unsetCursor();
-        if (response.error && response.error->mayBeProcessed())
+        if (mayBeWritten(request.path, response))
             return showProblem(response.reason() + u' '
                                + tr("The request may have succeeded. It is safe to repeat it."));
-        if (!response.ok())
+        // The repetition of a deletion finds nothing.
+        if (!response.ok() && (request.method != ApiRequest::Method::Delete || response.status != 404))
             return showProblem(response.reason());
         accept();
         succeeded(response);

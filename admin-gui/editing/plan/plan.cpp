@@ -8,6 +8,7 @@
 #include "editing/plan/planrollout.h"
 #include "editing/resource/drafts.h"
 #include "editing/resource/secretdialog.h"
+#include "editing/writenotice.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/window/mainwindow.h"
 
@@ -32,16 +33,15 @@ Banner resultBanner(const PlanTarget &target, const QString &text)
             .key = u"plan:%1"_s.arg(quintptr(&target.client))};
 }
 
-/// Posts a banner that disappears when the client leaves its cluster.
-void postForCluster(const PlanTarget &target, const Banner &banner)
+/// Makes a banner disappear when the client leaves its cluster.
+void tieToCluster(const PlanTarget &target, const QString &key)
 {
-    target.banners.post(banner);
-    const auto remove = [&banners = target.banners, key = banner.key] { banners.remove(key); };
+    const auto remove = [&banners = target.banners, key] { banners.remove(key); };
     QObject::connect(&target.client, &ClusterClient::clusterLeft, &target.banners, remove, Qt::SingleShotConnection);
     QObject::connect(&target.client, &QObject::destroyed, &target.banners, remove);
 }
 
-void postWithUndo(const PlanTarget &target, Banner banner, const Plan &undo)
+void postWithUndo(const PlanTarget &target, Banner banner, const Plan &undo, WriteRisk risk)
 {
     const QByteArray only = undo.paths.size() == 1 ? undo.paths.first().text() : QByteArray();
     target.banners.setProperty(banner.key.toUtf8().constData(), only); // For withdrawUndo()
@@ -49,7 +49,8 @@ void postWithUndo(const PlanTarget &target, Banner banner, const Plan &undo)
     banner.actions = {{undo.isUndo ? PlanDialog::tr("Undo…") : PlanDialog::tr("Redo…"),
                        [target, undo] { review(target, undo, *target.banners.window()); }, false}};
     banner.offersUndo = undo.isUndo;
-    postForCluster(target, banner);
+    WriteNotice::post(target.client, target.banners, banner, risk);
+    tieToCluster(target, banner.key);
 }
 
 /// Returns the plan that takes back all that was written, or may have been. It needs no history.
@@ -97,7 +98,10 @@ void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &
         return;
     QStringList warnings;
     QStringList paths;
+    WriteRisk risk = WriteRisk::None;
     for (const PlanItem &item : items) {
+        if (item.isDone())
+            risk = std::max(risk, item.outcome->risk);
         if (item.isStored())
             paths << item.shownPath();
         else if (item.isDone())
@@ -110,8 +114,9 @@ void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &
         = missed == 0 ? QString() : PlanDialog::tr("%Ln other(s) could not be changed.", nullptr, missed);
     // This banner does not stay, because the state of a rollout soon changes.
     if (const QString rollouts = PlanRollout::resultText(items); !rollouts.isEmpty())
-        target.banners.post(
-            {.text = rollouts, .reason = missedText, .key = u"rollouts"_s, .lifetime = std::chrono::seconds(8)});
+        WriteNotice::post(
+            target.client, target.banners,
+            {.text = rollouts, .reason = missedText, .key = u"rollouts"_s, .lifetime = std::chrono::seconds(8)}, risk);
     if (done == 0)
         return;
     Banner banner = resultBanner(
@@ -124,12 +129,10 @@ void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &
     }
     details.removeAll(QString());
     banner.reason = details.join(u'\n');
-    if (banner.text.isEmpty()) // The previous banner would look like the result of this plan.
-        target.banners.remove(banner.key);
-    else if (plan.request)
-        target.banners.post(banner);
+    if (banner.text.isEmpty() || plan.request)
+        WriteNotice::post(target.client, target.banners, banner, risk);
     else
-        postWithUndo(target, banner, inverseOf(plan, items));
+        postWithUndo(target, banner, inverseOf(plan, items), risk);
 }
 
 /// Brings back a reason that was typed for the same change, but not sent. A draft keeps its own reason. Of the other
@@ -213,11 +216,11 @@ void reportWarnings(const PlanTarget &target, const QStringList &warnings)
     const QString key = u"warnings:%1"_s.arg(quintptr(&target.client));
     if (warnings.isEmpty())
         return target.banners.remove(key);
-    postForCluster(target,
-                   {.severity = Banner::Severity::Warning,
-                    .text = PlanDialog::tr("The node has accepted the change with warnings"),
-                    .reason = joinFirst(warnings, u"\n"_s, maxShown),
-                    .key = key});
+    target.banners.post({.severity = Banner::Severity::Warning,
+                         .text = PlanDialog::tr("The node has accepted the change with warnings"),
+                         .reason = joinFirst(warnings, u"\n"_s, maxShown),
+                         .key = key});
+    tieToCluster(target, key);
 }
 
 void withdrawUndo(const PlanTarget &target, const ResourcePath &application)
@@ -227,9 +230,9 @@ void withdrawUndo(const PlanTarget &target, const ResourcePath &application)
         target.banners.remove(key);
 }
 
-void offerUndo(const PlanTarget &target, const QString &text, const Plan &undo)
+void offerUndo(const PlanTarget &target, const QString &text, const Plan &undo, WriteRisk risk)
 {
-    postWithUndo(target, resultBanner(target, text), undo);
+    postWithUndo(target, resultBanner(target, text), undo, risk);
 }
 
 } // namespace nesoi

@@ -172,7 +172,7 @@ struct UndoableChange {
 };
 
 /// Posts a banner with this text that offers to review the undo plan, for changes that were made without review().
-void offerUndo(const PlanTarget &target, const QString &text, const Plan &undo);
+void offerUndo(const PlanTarget &target, const QString &text, const Plan &undo, WriteRisk risk);
 
 /// Removes the banner that offers to undo or redo a change of only this application, because a rollout has followed it.
 void withdrawUndo(const PlanTarget &target, const ResourcePath &application);

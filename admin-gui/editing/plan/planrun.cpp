@@ -156,10 +156,16 @@ void PlanRun::takeVersion(qsizetype index, const ApiResponse &response)
     const auto now = response.status == 404 ? ResourceSnapshot() : parseSnapshot(item.path, response);
     if (!now || (!response.ok() && response.status != 404))
         return decided(index, State::Failed, response.reason());
-    if (item.outcome && item.outcome->mayBeWritten && now->text == item.text && !m_plan.request) {
-        item.outcome = {.kind = SendOutcome::Kind::Written, .now = *now}; // Only the response was lost.
+    const bool isUnclear = item.outcome && item.outcome->mayBeWritten && !m_plan.request;
+    if (isUnclear && isResultOfWrite(item.path, now->text, item.text, item.before.text)) {
+        item.outcome = {.kind = SendOutcome::Kind::Written, .now = *now, .risk = response.risk};
+        if (ResourceWriter::issuesSecret(item.path, item.text, item.before))
+            item.outcome->warnings << tr("The response with the secret was lost. Rotate the token to get a new one.");
         return decided(index, State::Done);
     }
+    if (isUnclear && !isSameEtag(now->etag, item.before.etag))
+        item.warnings << tr("The resource has changed since your first attempt, and may already contain your change. "
+                            "Check the difference, so that you do not make the change twice.");
     if (item.outcome)
         item.outcome->mayBeWritten = false;
     item.before = *now;
@@ -432,6 +438,7 @@ void PlanRun::write(qsizetype index)
         write.request = *request;
     } else if (item.isRollout) {
         write.request = PlanRollout::startRequest(item, m_delivery);
+        write.startsRollout = true;
     }
     write.isEmergency = m_delivery.isEmergency && (item.policy || item.mayBypass);
     auto *writer = new ResourceWriter(*m_queue, std::move(write));
@@ -453,7 +460,7 @@ void PlanRun::takeOutcome(qsizetype index, const SendOutcome &outcome)
     if (outcome.kind == Kind::Conflict && item.keepsRevived)
         item.state = State::Unchanged;
     else if (outcome.kind == Kind::Conflict || outcome.kind == Kind::Gone)
-        item.problem = tr("Another user has just changed this resource.");
+        item.problem = outcome.reason.isEmpty() ? tr("Another user has just changed this resource.") : outcome.reason;
     else if (outcome.mayBeWritten)
         item.problem
             = outcome.reason + u' ' + tr("It is not known whether this resource was changed. Review it again.");

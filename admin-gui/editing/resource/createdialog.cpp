@@ -212,6 +212,8 @@ void CreateDialog::finished(const ResourcePath &path, const SendOutcome &outcome
         showSecret(path, outcome.secret, parentWidget());
         return;
     case SendOutcome::Kind::Conflict:
+        if (!outcome.reason.isEmpty())
+            return showProblem(outcome.reason);
         //: %1: the name that the user entered for a new resource.
         m_name->showProblem(tr("“%1” already exists. Choose another name.").arg(m_name->text()));
         m_name->setFocus();
@@ -226,8 +228,13 @@ void CreateDialog::finished(const ResourcePath &path, const SendOutcome &outcome
     case SendOutcome::Kind::Unreached:
         break;
     }
-    //: %1: a sentence with the reason.
-    showProblem(tr("It was not created. %1").arg(outcome.problem ? problemText(*outcome.problem) : outcome.reason));
+    const QString reason = outcome.problem ? problemText(*outcome.problem) : outcome.reason;
+    if (outcome.mayBeWritten)
+        //: %1: a sentence with the reason.
+        showProblem(tr("It is not known whether it was created. %1 It is safe to try again.").arg(reason));
+    else
+        //: %1: a sentence with the reason.
+        showProblem(tr("It was not created. %1").arg(reason));
 }
 
 void CreateDialog::showWarning(const QString &warning)

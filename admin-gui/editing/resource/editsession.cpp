@@ -402,6 +402,8 @@ void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
         Q_EMIT read(outcome.now);
         break;
     case Kind::Conflict:
+        if (!outcome.reason.isEmpty())
+            m_context.banners.post({.severity = Banner::Severity::Warning, .text = outcome.reason});
         processVersion(outcome.now);
         mergeAndSend(item.isRollout); // Does nothing if the text is the same as the one of the other user.
         break;
@@ -430,7 +432,11 @@ void EditSession::finishedElsewhere(const PlanItem &item, bool isAllSent)
         return;
     const Place place = placeOf(item.path);
     //: %1: path of a resource.
-    Banner banner = Banner::failed(tr("%1 was not saved").arg(place.selection), item.outcome->reason);
+    QString title = tr("%1 was not saved");
+    if (item.outcome->mayBeWritten)
+        //: %1: path of a resource.
+        title = tr("It is not known whether %1 was saved");
+    Banner banner = Banner::failed(title.arg(place.selection), item.outcome->reason);
     //: Button: shows the resource that could not be saved.
     banner.actions = {{tr("Show it"), [open = m_context.open, place] { open(place); }}};
     m_context.banners.post(banner);

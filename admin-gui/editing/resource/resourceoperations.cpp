@@ -109,7 +109,8 @@ CreateDialog &ResourceOperations::openCreateDialog(const ResourcePath &collectio
         const Plan undo = undoPlan({{.path = path, .existed = false, .text = outcome.now.text}});
         reportWarnings(PlanTarget::of(m_context), outcome.warnings);
         //: %1: path of a resource.
-        offerUndo(PlanTarget::of(m_context), tr("%1 was created").arg(QString::fromLatin1(path.text())), undo);
+        offerUndo(PlanTarget::of(m_context), tr("%1 was created").arg(QString::fromLatin1(path.text())), undo,
+                  outcome.risk);
         Q_EMIT created(path);
     });
     dialog->open();

@@ -24,18 +24,19 @@ struct SendOutcome {
         Conflict, ///< The resource was changed elsewhere; `now` is the new version.
         Gone, ///< The resource that was to be replaced has been deleted.
         Refused, ///< The node did not accept the resource. `problem` contains the reason if the node sent one.
-        Unreached, ///< No response arrived.
+        Unreached, ///< No response says what became of the write.
     };
 
     Kind kind = Kind::Unreached;
     ResourceSnapshot now{};
     std::optional<Problem> problem{};
     QString secret{}; ///< Written: of a new token. For showSecret().
-    QString reason{}; ///< Refused and Unreached: a sentence for the user.
-    /// Unreached: the connection failed after the request was sent, so the node may have processed it.
-    bool mayBeWritten = false;
+    /// Refused and Unreached: a sentence for the user. Conflict: one only if `now` may be from this write.
+    QString reason{};
+    bool mayBeWritten = false; ///< Refused and Unreached: the write may have happened all the same.
     QStringList warnings{}; ///< Written: those of the node that the console does not find itself. They are in English.
     bool isPending = false; ///< Written: the node has responded with 202, so the change has not happened yet.
+    WriteRisk risk = WriteRisk::None; ///< Written: why it may still be overwritten.
 };
 
 /// What to write, and on which condition.
@@ -49,14 +50,17 @@ struct ResourceWrite {
     QByteArray schema{}; ///< With which the console has looked for warnings.
     bool isRefusalKnown = false; ///< The review has dealt with the fact that instances have refused the base.
     bool isEmergency = false; ///< See ApiRequest::isEmergency.
+    bool startsRollout = false; ///< `request` starts or proposes a rollout of the text.
 };
 
 /// Writes or deletes a resource, but only if it still is the version that the user has seen.
 ///
-/// If the resource has a new ETag, it is read again:
+/// Qt or a proxy may have sent the request twice, so a refusal may be caused by the write itself. Therefore the
+/// resource is read again:
+/// - If it has the new text, or a rollout is trying that text, the write has succeeded.
+/// - If the history has the new text right after the user's version, it is not known who wrote it. Nothing is repeated.
 /// - If the content is still the same, the request is repeated with the new ETag. This happens with hosts that refresh
 ///   themselves every few seconds.
-/// - If the content is already the new text, the write has succeeded, but its response was lost.
 /// - Otherwise, there is a conflict.
 ///
 /// Threads: one, with Qt's event loop.
@@ -73,6 +77,10 @@ public:
 
     void start();
 
+    /// Returns whether the response to a write has the secret of a new token, which the node never shows again.
+    [[nodiscard]] static bool issuesSecret(const ResourcePath &path, const QByteArray &text,
+                                           const ResourceSnapshot &base);
+
     [[nodiscard]] const ResourcePath &path() const { return m_write.path; }
     [[nodiscard]] const QByteArray &text() const { return m_write.text; }
 
@@ -81,14 +89,22 @@ Q_SIGNALS:
 
 private:
     void written(const ApiResponse &response);
+    void rolloutRead(const ApiResponse &response);
+    void readTheirs();
     void theirsRead(const ApiResponse &response);
+    void searchHistory(const ResourceSnapshot &theirs);
+    void repeatOrConflict(const ResourceSnapshot &theirs);
+    void succeed(SendOutcome outcome);
     void fail(const ApiResponse &response);
+    void giveUp(const QString &reason);
+    [[nodiscard]] bool isOwnText(const QByteArray &stored) const;
     [[nodiscard]] QStringList newWarningsOf(const ApiResponse &response) const;
 
     static constexpr int maxAttempts = 5;
 
     RequestQueue *m_queue;
     ResourceWrite m_write;
+    ApiResponse m_response; ///< To the last write
     int m_attempts = 0;
 };
 

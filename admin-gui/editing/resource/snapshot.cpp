@@ -6,12 +6,41 @@
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "client/transport/timeparser.h"
+#include "common/files/formats/format.h"
+#include "common/values/secretreferences.h"
+#include "editor/text/jsontext.h"
+#include "resource/application.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 #include "store/entitytag.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
+
+namespace
+{
+
+/// Ignores the pins that only one of them has.
+bool isSameApplication(const QByteArray &one, const QByteArray &other)
+{
+    const auto file = storedFile(one);
+    const auto otherFile = storedFile(other);
+    if (!file || !otherFile || file->file.format != otherFile->file.format
+        || file->file.bytes() != otherFile->file.bytes() || differBesideConfiguration(one, other))
+        return false;
+    const ConfigValue values = parseJsonOrNull(asStd(one));
+    const ConfigValue otherValues = parseJsonOrNull(asStd(other));
+    const auto agrees = [&pins = otherValues.at(secretPinsMember)](const ConfigValue &pin) {
+        const ConfigValue *counterpart = pins.find(pin.key);
+        return !counterpart || haveSameValues(pin, *counterpart);
+    };
+    return haveSameValues(values.at("for"), otherValues.at("for"))
+        && std::ranges::all_of(values.at(secretPinsMember).children, agrees);
+}
+
+} // namespace
 
 std::optional<ResourceSnapshot> parseSnapshot(const ResourcePath &path, const ApiResponse &response)
 {
@@ -32,6 +61,19 @@ std::optional<ResourceSnapshot> parseSnapshot(const ResourcePath &path, const Ap
 bool isSameEtag(const QByteArray &one, const QByteArray &other)
 {
     return firstPart(one) == firstPart(other);
+}
+
+bool isResultOfWrite(const ResourcePath &path, const QByteArray &stored, const QByteArray &sent,
+                     const QByteArray &before)
+{
+    if (stored.isNull() || sent.isNull())
+        return stored.isNull() == sent.isNull();
+    if (stored == sent || stored == canonicalJson(sent, path.text()))
+        return true;
+    if (path.kind() != ResourceKind::Application || stored == before)
+        return false;
+    const auto document = parseDocument(path, sent, storedLimits);
+    return document && isSameApplication(stored, document->text);
 }
 
 std::optional<Problem> findProblem(const ResourcePath &path, const QByteArray &text, const ResourceSnapshot *base)

@@ -32,6 +32,11 @@ struct ResourceSnapshot {
 /// its deliveries and is ignored here.
 [[nodiscard]] bool isSameEtag(const QByteArray &one, const QByteArray &other);
 
+/// Returns whether a stored text is what a node makes of the sent one, to which it may add values, a file and pins.
+/// before: the text that the sent one was to replace. A null text means that the resource does not exist.
+[[nodiscard]] bool isResultOfWrite(const ResourcePath &path, const QByteArray &stored, const QByteArray &sent,
+                                   const QByteArray &before);
+
 /// Returns the reason why a node would not accept this text, or nothing. It applies the same rules as the node (core).
 /// base: the version that the text replaces; null: none.
 [[nodiscard]] std::optional<Problem> findProblem(const ResourcePath &path, const QByteArray &text,

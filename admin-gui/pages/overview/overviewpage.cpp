@@ -169,7 +169,10 @@ void OverviewPage::acknowledge(const AttentionEntry &entry)
         // Compat(0.3.0): such nodes lack the route.
         const QString reason
             = response.status == 404 ? tr("Upgrade all nodes to release 0.4.0 or later.") : response.reason();
-        m_context.banners.post(Banner::failed(tr("The warning could not be acknowledged"), reason));
+        const QString title = response.error && response.error->mayBeProcessed()
+            ? tr("It is not known whether the warning was acknowledged")
+            : tr("The warning could not be acknowledged");
+        m_context.banners.post(Banner::failed(title, reason));
     };
     m_context.client.send(request, this, reportFailure).detach();
 }

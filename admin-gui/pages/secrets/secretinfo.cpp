@@ -38,6 +38,17 @@ bool SecretInfo::has(const QString &version) const
     return std::ranges::find(versions, version, &Version::id) != versions.end();
 }
 
+QString SecretInfo::twinOf(const QString &version) const
+{
+    constexpr qint64 maxMicroseconds = 60'000'000;
+    const auto areTwins = [&version](const Version &later, const Version &earlier) {
+        return later.id == version && later.client == earlier.client && later.reason == earlier.reason
+            && later.createdAt - earlier.createdAt < maxMicroseconds;
+    };
+    const auto found = std::ranges::adjacent_find(versions, areTwins);
+    return found == versions.end() ? QString() : std::next(found)->id;
+}
+
 bool SecretInfo::isStillUsed(const ResourcePath &application) const
 {
     return std::ranges::find(instanceUses, application, &Use::path) != instanceUses.end();

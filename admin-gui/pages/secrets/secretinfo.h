@@ -41,6 +41,8 @@ struct SecretInfo {
     int hiddenUses = 0; ///< In applications that the token may not read
 
     [[nodiscard]] bool has(const QString &version) const;
+    /// Returns the version before this one if the same client has stored it a moment earlier, with the same reason.
+    [[nodiscard]] QString twinOf(const QString &version) const;
     [[nodiscard]] bool isStillUsed(const ResourcePath &application) const; ///< It has one of the instanceUses.
     /// Returns the applications that pin another version, and have no rollout or proposal of this one.
     [[nodiscard]] QList<ResourcePath> applicationsWithout(const QString &version) const;

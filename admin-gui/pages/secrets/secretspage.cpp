@@ -7,6 +7,7 @@
 #include "common/values/secretreferences.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/namefield.h"
+#include "editing/writenotice.h"
 #include "pages/secrets/secretdetail.h"
 #include "pages/secrets/storedialog.h"
 #include "shell/banner/bannerstack.h"
@@ -175,20 +176,41 @@ void SecretsPage::rotate()
 
 void SecretsPage::store(StoreDialog &dialog, const ResourcePath &secret, bool rollsOut)
 {
+    const SecretInfo known = m_secrets.value(QString::fromLatin1(secret.name()));
     dialog.store(secret, [=, this, reason = dialog.reason()](const ApiResponse &response) {
         const QString path = QString::fromLatin1(secret.text());
         const QString version = QJsonDocument::fromJson(response.body).object().value(u"version").toString();
         QStringList warnings;
         for (const ApiWarning &warning : response.warnings)
             warnings << QString::fromStdString(warning.text);
-        m_context.banners.post({.severity = warnings.isEmpty() ? Banner::Severity::Good : Banner::Severity::Warning,
-                                .text = tr("Version %1 of %2 was stored").arg(version, path),
-                                .reason = warnings.join(u'\n'),
-                                .key = storedBannerKey});
+        const Banner banner{.severity = warnings.isEmpty() ? Banner::Severity::Good : Banner::Severity::Warning,
+                            .text = tr("Version %1 of %2 was stored").arg(version, path),
+                            .reason = warnings.join(u'\n'),
+                            .key = storedBannerKey};
+        WriteNotice::post(m_context.client, m_context.banners, banner, response.risk);
+        reportRepetition(secret, version, known);
         select(path);
         if (rollsOut)
             rollOut(QString::fromLatin1(secret.name()), version, reason);
     });
+}
+
+/// A value cannot be stored on a condition, so a request that arrives twice leaves two versions.
+void SecretsPage::reportRepetition(const ResourcePath &secret, const QString &version, const SecretInfo &known)
+{
+    const auto report = [=, this](const ApiResponse &response) {
+        const SecretInfos secrets = parseSecretInfos(response.body).value_or(SecretInfos());
+        const QString twin = secrets.value(QString::fromLatin1(secret.name())).twinOf(version);
+        if (twin.isEmpty() || known.has(twin))
+            return;
+        m_context.banners.post(
+            {.severity = Banner::Severity::Warning,
+             //: %1: a version. %2: path of a secret.
+             .text = tr("Version %1 of %2 was stored just before yours").arg(twin, QString::fromLatin1(secret.text())),
+             .reason = tr("Your request may have arrived twice. If so, both versions have the same value, and you "
+                          "need only the later one.")});
+    };
+    m_context.client.send(ApiRequest::get(ResourcePath::secrets()), this, report).detach();
 }
 
 void SecretsPage::rollOut(const QString &name, const QString &version, const QString &reason)

@@ -35,6 +35,7 @@ private:
     [[nodiscard]] QString obstacleTo(const SecretInfo &secret) const;
     void rotate();
     void store(StoreDialog &dialog, const ResourcePath &secret, bool rollsOut);
+    void reportRepetition(const ResourcePath &secret, const QString &version, const SecretInfo &known);
     void rollOut(const QString &name, const QString &version, const QString &reason);
 
     SecretInfos m_secrets;

@@ -10,6 +10,7 @@
 #include "editing/resource/resourceoperations.h"
 #include "editing/resource/secretdialog.h"
 #include "editing/resource/statusdelegate.h"
+#include "editing/writenotice.h"
 #include "editor/text/jsontext.h"
 #include "models/agetext.h"
 #include "models/statustexts.h"
@@ -143,6 +144,8 @@ void TokensPage::rotate()
                                  .path = path.text() + "/rotate",
                                  .body = "{\"overlap\": " + QByteArray::number(overlap->value() * 60) + '}'};
         dialog->send(request, [this, path](const ApiResponse &response) {
+            WriteNotice::post(m_context.client, m_context.banners, {.text = {}, .key = u"rotatedToken"_s},
+                              response.risk);
             showSecret(path, QString::fromLatin1(plainText(topLevelMember(response.body, "token"))), this);
         });
     });
