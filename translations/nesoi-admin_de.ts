@@ -243,6 +243,10 @@
         <source>Further places of this kind: %L1.</source>
         <translation>Weitere Stellen dieser Art: %L1.</translation>
     </message>
+    <message>
+        <source>This change removes all keys of the configuration.</source>
+        <translation>Diese Änderung entfernt alle Schlüssel der Konfiguration.</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -7813,6 +7817,56 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
         <extracomment>%1: path of an application.</extracomment>
         <translation>Nesoi hat Instanzen wegen einer Änderung von %1 neu gestartet oder neu geladen.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a write that had not seen it.</source>
+        <translation>Eine Änderung wurde von einem Schreibvorgang überschrieben, der sie nicht kannte.</translation>
+    </message>
+    <message>
+        <source>Open it in the history, and make it again. If it is not needed, acknowledge this entry.</source>
+        <translation>Öffnen Sie sie im Verlauf, und nehmen Sie sie erneut vor. Wird sie nicht gebraucht, quittieren Sie diesen Eintrag.</translation>
+    </message>
+    <message>
+        <source>Nodes are running, but cannot reach each other directly: %1.</source>
+        <extracomment>%1: pairs of addresses.</extracomment>
+        <translation>Knoten laufen, erreichen einander aber nicht direkt: %1.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between them. Allow UDP and TCP in both directions.</source>
+        <translation>Prüfen Sie das Netzwerk und die Firewalls zwischen ihnen. Erlauben Sie UDP und TCP in beide Richtungen.</translation>
+    </message>
+    <message>
+        <source>Stored timestamps lie in the future, up to %1. Until then, further changes of these resources get wrong times, too.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Gespeicherte Zeitstempel liegen in der Zukunft, bis %1. Bis dahin erhalten auch weitere Änderungen dieser Ressourcen falsche Zeiten.</translation>
+    </message>
+    <message>
+        <source>Check the clocks of all nodes. If they are right, this ends by itself at that time.</source>
+        <translation>Prüfen Sie die Uhren aller Knoten. Gehen sie richtig, endet dies zu jenem Zeitpunkt von selbst.</translation>
+    </message>
+    <message>
+        <source>The connected node sees no majority, so it may be the one that is cut off. Check the network, and whether the other nodes are running.</source>
+        <translation>Der verbundene Knoten sieht keine Mehrheit und ist daher vielleicht selbst abgeschnitten. Prüfen Sie das Netzwerk und ob die anderen Knoten laufen.</translation>
+    </message>
+    <message>
+        <source>If it has lost its vote through nesoi voters set --force, it must stay off, or it could form a second majority. Otherwise, start it again or remove it.</source>
+        <translation>Hat er seine Stimme durch nesoi voters set --force verloren, muss er ausgeschaltet bleiben, sonst könnte er eine zweite Mehrheit bilden. Andernfalls starten Sie ihn neu oder entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>The deletion of the application was overwritten by a write that had not seen it.</source>
+        <translation>Das Löschen der Anwendung wurde von einem Schreibvorgang überschrieben, der es nicht kannte.</translation>
+    </message>
+    <message>
+        <source>Delete the application again, or acknowledge this entry to keep it.</source>
+        <translation>Löschen Sie die Anwendung erneut, oder quittieren Sie diesen Eintrag, um sie zu behalten.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a deletion that had not seen it.</source>
+        <translation>Eine Änderung wurde von einem Löschvorgang überschrieben, der sie nicht kannte.</translation>
+    </message>
+    <message>
+        <source>Restore that version from the history, or acknowledge this entry.</source>
+        <translation>Stellen Sie diese Version aus dem Verlauf wieder her, oder quittieren Sie diesen Eintrag.</translation>
     </message>
 </context>
 <context>

@@ -243,6 +243,10 @@
         <source>Further places of this kind: %L1.</source>
         <translation>Further places of this kind: %L1.</translation>
     </message>
+    <message>
+        <source>This change removes all keys of the configuration.</source>
+        <translation>This change removes all keys of the configuration.</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -7813,6 +7817,56 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
         <extracomment>%1: path of an application.</extracomment>
         <translation>Nesoi has restarted or reloaded instances for a change of %1.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a write that had not seen it.</source>
+        <translation>A change was overwritten by a write that had not seen it.</translation>
+    </message>
+    <message>
+        <source>Open it in the history, and make it again. If it is not needed, acknowledge this entry.</source>
+        <translation>Open it in the history, and make it again. If it is not needed, acknowledge this entry.</translation>
+    </message>
+    <message>
+        <source>Nodes are running, but cannot reach each other directly: %1.</source>
+        <extracomment>%1: pairs of addresses.</extracomment>
+        <translation>Nodes are running, but cannot reach each other directly: %1.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between them. Allow UDP and TCP in both directions.</source>
+        <translation>Check the network and the firewalls between them. Allow UDP and TCP in both directions.</translation>
+    </message>
+    <message>
+        <source>Stored timestamps lie in the future, up to %1. Until then, further changes of these resources get wrong times, too.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Stored timestamps lie in the future, up to %1. Until then, further changes of these resources get wrong times, too.</translation>
+    </message>
+    <message>
+        <source>Check the clocks of all nodes. If they are right, this ends by itself at that time.</source>
+        <translation>Check the clocks of all nodes. If they are right, this ends by itself at that time.</translation>
+    </message>
+    <message>
+        <source>The connected node sees no majority, so it may be the one that is cut off. Check the network, and whether the other nodes are running.</source>
+        <translation>The connected node sees no majority, so it may be the one that is cut off. Check the network, and whether the other nodes are running.</translation>
+    </message>
+    <message>
+        <source>If it has lost its vote through nesoi voters set --force, it must stay off, or it could form a second majority. Otherwise, start it again or remove it.</source>
+        <translation>If it has lost its vote through nesoi voters set --force, it must stay off, or it could form a second majority. Otherwise, start it again or remove it.</translation>
+    </message>
+    <message>
+        <source>The deletion of the application was overwritten by a write that had not seen it.</source>
+        <translation>The deletion of the application was overwritten by a write that had not seen it.</translation>
+    </message>
+    <message>
+        <source>Delete the application again, or acknowledge this entry to keep it.</source>
+        <translation>Delete the application again, or acknowledge this entry to keep it.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a deletion that had not seen it.</source>
+        <translation>A change was overwritten by a deletion that had not seen it.</translation>
+    </message>
+    <message>
+        <source>Restore that version from the history, or acknowledge this entry.</source>
+        <translation>Restore that version from the history, or acknowledge this entry.</translation>
     </message>
 </context>
 <context>

@@ -243,6 +243,10 @@
         <source>Further places of this kind: %L1.</source>
         <translation>Otros lugares de este tipo: %L1.</translation>
     </message>
+    <message>
+        <source>This change removes all keys of the configuration.</source>
+        <translation>Este cambio elimina todas las claves de la configuración.</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -7813,6 +7817,56 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
         <extracomment>%1: path of an application.</extracomment>
         <translation>Nesoi ha reiniciado o recargado instancias por un cambio de %1.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a write that had not seen it.</source>
+        <translation>Un cambio fue sobrescrito por una escritura que no lo conocía.</translation>
+    </message>
+    <message>
+        <source>Open it in the history, and make it again. If it is not needed, acknowledge this entry.</source>
+        <translation>Ábralo en el historial y vuelva a hacerlo. Si no hace falta, confirme esta entrada.</translation>
+    </message>
+    <message>
+        <source>Nodes are running, but cannot reach each other directly: %1.</source>
+        <extracomment>%1: pairs of addresses.</extracomment>
+        <translation>Hay nodos en marcha que no pueden comunicarse directamente: %1.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between them. Allow UDP and TCP in both directions.</source>
+        <translation>Compruebe la red y los cortafuegos entre ellos. Permita UDP y TCP en ambos sentidos.</translation>
+    </message>
+    <message>
+        <source>Stored timestamps lie in the future, up to %1. Until then, further changes of these resources get wrong times, too.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Hay marcas de tiempo guardadas que están en el futuro, hasta el %1. Hasta entonces, los nuevos cambios de estos recursos también reciben horas erróneas.</translation>
+    </message>
+    <message>
+        <source>Check the clocks of all nodes. If they are right, this ends by itself at that time.</source>
+        <translation>Compruebe los relojes de todos los nodos. Si son correctos, esto terminará solo en ese momento.</translation>
+    </message>
+    <message>
+        <source>The connected node sees no majority, so it may be the one that is cut off. Check the network, and whether the other nodes are running.</source>
+        <translation>El nodo conectado no ve una mayoría, así que puede que el aislado sea él. Compruebe la red y si los demás nodos están en marcha.</translation>
+    </message>
+    <message>
+        <source>If it has lost its vote through nesoi voters set --force, it must stay off, or it could form a second majority. Otherwise, start it again or remove it.</source>
+        <translation>Si perdió su voto por nesoi voters set --force, debe seguir apagado, o podría formar una segunda mayoría. Si no, vuelva a iniciarlo o quítelo.</translation>
+    </message>
+    <message>
+        <source>The deletion of the application was overwritten by a write that had not seen it.</source>
+        <translation>La eliminación de la aplicación fue sobrescrita por una escritura que no la conocía.</translation>
+    </message>
+    <message>
+        <source>Delete the application again, or acknowledge this entry to keep it.</source>
+        <translation>Vuelva a eliminar la aplicación o confirme esta entrada para conservarla.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a deletion that had not seen it.</source>
+        <translation>Un cambio fue sobrescrito por una eliminación que no lo conocía.</translation>
+    </message>
+    <message>
+        <source>Restore that version from the history, or acknowledge this entry.</source>
+        <translation>Restaure esa versión desde el historial o confirme esta entrada.</translation>
     </message>
 </context>
 <context>

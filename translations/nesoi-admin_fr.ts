@@ -243,6 +243,10 @@
         <source>Further places of this kind: %L1.</source>
         <translation>Autres emplacements de ce type&#xa0;: %L1.</translation>
     </message>
+    <message>
+        <source>This change removes all keys of the configuration.</source>
+        <translation>Cette modification supprime toutes les clés de la configuration.</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -7813,6 +7817,56 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
         <extracomment>%1: path of an application.</extracomment>
         <translation>Nesoi a redémarré ou rechargé des instances pour une modification de %1.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a write that had not seen it.</source>
+        <translation>Une modification a été écrasée par une écriture qui n’en avait pas connaissance.</translation>
+    </message>
+    <message>
+        <source>Open it in the history, and make it again. If it is not needed, acknowledge this entry.</source>
+        <translation>Ouvrez-la dans l’historique et refaites-la. Si elle est inutile, acquittez cette entrée.</translation>
+    </message>
+    <message>
+        <source>Nodes are running, but cannot reach each other directly: %1.</source>
+        <extracomment>%1: pairs of addresses.</extracomment>
+        <translation>Des nœuds fonctionnent, mais ne peuvent pas se joindre directement&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between them. Allow UDP and TCP in both directions.</source>
+        <translation>Vérifiez le réseau et les pare-feu entre eux. Autorisez UDP et TCP dans les deux sens.</translation>
+    </message>
+    <message>
+        <source>Stored timestamps lie in the future, up to %1. Until then, further changes of these resources get wrong times, too.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Des horodatages enregistrés sont dans le futur, jusqu’au %1. D’ici là, les nouvelles modifications de ces ressources reçoivent aussi des heures erronées.</translation>
+    </message>
+    <message>
+        <source>Check the clocks of all nodes. If they are right, this ends by itself at that time.</source>
+        <translation>Vérifiez les horloges de tous les nœuds. Si elles sont justes, cela cessera de soi-même à ce moment-là.</translation>
+    </message>
+    <message>
+        <source>The connected node sees no majority, so it may be the one that is cut off. Check the network, and whether the other nodes are running.</source>
+        <translation>Le nœud connecté ne voit pas de majorité, c’est donc peut-être lui qui est isolé. Vérifiez le réseau, et si les autres nœuds fonctionnent.</translation>
+    </message>
+    <message>
+        <source>If it has lost its vote through nesoi voters set --force, it must stay off, or it could form a second majority. Otherwise, start it again or remove it.</source>
+        <translation>S’il a perdu sa voix par nesoi voters set --force, il doit rester arrêté, sinon il pourrait former une seconde majorité. Dans le cas contraire, redémarrez-le ou retirez-le.</translation>
+    </message>
+    <message>
+        <source>The deletion of the application was overwritten by a write that had not seen it.</source>
+        <translation>La suppression de l’application a été écrasée par une écriture qui n’en avait pas connaissance.</translation>
+    </message>
+    <message>
+        <source>Delete the application again, or acknowledge this entry to keep it.</source>
+        <translation>Supprimez de nouveau l’application, ou acquittez cette entrée pour la conserver.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a deletion that had not seen it.</source>
+        <translation>Une modification a été écrasée par une suppression qui n’en avait pas connaissance.</translation>
+    </message>
+    <message>
+        <source>Restore that version from the history, or acknowledge this entry.</source>
+        <translation>Restaurez cette version depuis l’historique, ou acquittez cette entrée.</translation>
     </message>
 </context>
 <context>

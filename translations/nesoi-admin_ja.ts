@@ -243,6 +243,10 @@
         <source>Further places of this kind: %L1.</source>
         <translation>同じ種類の箇所がほかに %L1 件あります。</translation>
     </message>
+    <message>
+        <source>This change removes all keys of the configuration.</source>
+        <translation>この変更は設定のすべてのキーを削除します。</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -7709,6 +7713,56 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
         <extracomment>%1: path of an application.</extracomment>
         <translation>Nesoi は、%1 の変更のためにインスタンスを再起動または再読み込みしました。</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a write that had not seen it.</source>
+        <translation>変更が、それを認識していない書き込みによって上書きされました。</translation>
+    </message>
+    <message>
+        <source>Open it in the history, and make it again. If it is not needed, acknowledge this entry.</source>
+        <translation>履歴で開き、もう一度変更してください。不要であれば、この項目を確認済みにしてください。</translation>
+    </message>
+    <message>
+        <source>Nodes are running, but cannot reach each other directly: %1.</source>
+        <extracomment>%1: pairs of addresses.</extracomment>
+        <translation>ノードは稼働していますが、互いに直接通信できません: %1。</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between them. Allow UDP and TCP in both directions.</source>
+        <translation>ノード間のネットワークとファイアウォールを確認し、UDP と TCP を双方向で許可してください。</translation>
+    </message>
+    <message>
+        <source>Stored timestamps lie in the future, up to %1. Until then, further changes of these resources get wrong times, too.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>保存されたタイムスタンプが未来 (最大 %1) になっています。それまでは、これらのリソースへの今後の変更にも誤った時刻が付きます。</translation>
+    </message>
+    <message>
+        <source>Check the clocks of all nodes. If they are right, this ends by itself at that time.</source>
+        <translation>すべてのノードの時計を確認してください。正しければ、その時刻に自然に解消します。</translation>
+    </message>
+    <message>
+        <source>The connected node sees no majority, so it may be the one that is cut off. Check the network, and whether the other nodes are running.</source>
+        <translation>接続中のノードからは過半数が見えないため、このノード自身が切り離されている可能性があります。ネットワークと、他のノードが稼働しているかを確認してください。</translation>
+    </message>
+    <message>
+        <source>If it has lost its vote through nesoi voters set --force, it must stay off, or it could form a second majority. Otherwise, start it again or remove it.</source>
+        <translation>nesoi voters set --force で投票権を失ったノードであれば、停止したままにしてください。別の過半数を形成するおそれがあります。そうでなければ、再起動するか削除してください。</translation>
+    </message>
+    <message>
+        <source>The deletion of the application was overwritten by a write that had not seen it.</source>
+        <translation>アプリケーションの削除が、それを認識していない書き込みによって上書きされました。</translation>
+    </message>
+    <message>
+        <source>Delete the application again, or acknowledge this entry to keep it.</source>
+        <translation>アプリケーションをもう一度削除するか、残す場合はこの項目を確認済みにしてください。</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a deletion that had not seen it.</source>
+        <translation>変更が、それを認識していない削除によって上書きされました。</translation>
+    </message>
+    <message>
+        <source>Restore that version from the history, or acknowledge this entry.</source>
+        <translation>履歴からそのバージョンを復元するか、この項目を確認済みにしてください。</translation>
     </message>
 </context>
 <context>

@@ -243,6 +243,10 @@
         <source>Further places of this kind: %L1.</source>
         <translation>Fler ställen av det här slaget: %L1.</translation>
     </message>
+    <message>
+        <source>This change removes all keys of the configuration.</source>
+        <translation>Ändringen tar bort alla nycklar i konfigurationen.</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -7813,6 +7817,56 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
         <extracomment>%1: path of an application.</extracomment>
         <translation>Nesoi har startat om eller laddat om instanser för en ändring av %1.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a write that had not seen it.</source>
+        <translation>En ändring skrevs över av en skrivning som inte kände till den.</translation>
+    </message>
+    <message>
+        <source>Open it in the history, and make it again. If it is not needed, acknowledge this entry.</source>
+        <translation>Öppna den i historiken och gör om den. Kvittera posten om den inte behövs.</translation>
+    </message>
+    <message>
+        <source>Nodes are running, but cannot reach each other directly: %1.</source>
+        <extracomment>%1: pairs of addresses.</extracomment>
+        <translation>Noder körs, men når inte varandra direkt: %1.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between them. Allow UDP and TCP in both directions.</source>
+        <translation>Kontrollera nätverket och brandväggarna mellan dem. Tillåt UDP och TCP i båda riktningarna.</translation>
+    </message>
+    <message>
+        <source>Stored timestamps lie in the future, up to %1. Until then, further changes of these resources get wrong times, too.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Sparade tidsstämplar ligger i framtiden, fram till %1. Till dess får även nya ändringar av dessa resurser fel tid.</translation>
+    </message>
+    <message>
+        <source>Check the clocks of all nodes. If they are right, this ends by itself at that time.</source>
+        <translation>Kontrollera klockorna på alla noder. Om de går rätt upphör detta av sig självt vid den tidpunkten.</translation>
+    </message>
+    <message>
+        <source>The connected node sees no majority, so it may be the one that is cut off. Check the network, and whether the other nodes are running.</source>
+        <translation>Den anslutna noden ser ingen majoritet, så det kan vara den som är avskuren. Kontrollera nätverket och om de andra noderna körs.</translation>
+    </message>
+    <message>
+        <source>If it has lost its vote through nesoi voters set --force, it must stay off, or it could form a second majority. Otherwise, start it again or remove it.</source>
+        <translation>Om den har förlorat sin röst genom nesoi voters set --force måste den förbli avstängd, annars kan den bilda en andra majoritet. Starta den annars igen eller ta bort den.</translation>
+    </message>
+    <message>
+        <source>The deletion of the application was overwritten by a write that had not seen it.</source>
+        <translation>Borttagningen av applikationen skrevs över av en skrivning som inte kände till den.</translation>
+    </message>
+    <message>
+        <source>Delete the application again, or acknowledge this entry to keep it.</source>
+        <translation>Ta bort applikationen igen, eller kvittera posten för att behålla den.</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a deletion that had not seen it.</source>
+        <translation>En ändring skrevs över av en borttagning som inte kände till den.</translation>
+    </message>
+    <message>
+        <source>Restore that version from the history, or acknowledge this entry.</source>
+        <translation>Återställ den versionen från historiken, eller kvittera posten.</translation>
     </message>
 </context>
 <context>

@@ -243,6 +243,10 @@
         <source>Further places of this kind: %L1.</source>
         <translation>另有 %L1 处同类情况。</translation>
     </message>
+    <message>
+        <source>This change removes all keys of the configuration.</source>
+        <translation>此更改会删除配置中的所有键。</translation>
+    </message>
 </context>
 <context>
     <name>HookTexts</name>
@@ -7709,6 +7713,56 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Nesoi has restarted or reloaded instances for a change of %1.</source>
         <extracomment>%1: path of an application.</extracomment>
         <translation>Nesoi 已因 %1 的更改重启或重新加载实例。</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a write that had not seen it.</source>
+        <translation>一项更改被另一次不知晓它的写入覆盖了。</translation>
+    </message>
+    <message>
+        <source>Open it in the history, and make it again. If it is not needed, acknowledge this entry.</source>
+        <translation>请在历史记录中打开它并重新更改。如果不再需要，请确认此条目。</translation>
+    </message>
+    <message>
+        <source>Nodes are running, but cannot reach each other directly: %1.</source>
+        <extracomment>%1: pairs of addresses.</extracomment>
+        <translation>节点正在运行，但彼此无法直接通信：%1。</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between them. Allow UDP and TCP in both directions.</source>
+        <translation>请检查它们之间的网络和防火墙，并双向放行 UDP 和 TCP。</translation>
+    </message>
+    <message>
+        <source>Stored timestamps lie in the future, up to %1. Until then, further changes of these resources get wrong times, too.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>已保存的时间戳位于未来，最晚至 %1。在此之前，这些资源的后续更改也会得到错误的时间。</translation>
+    </message>
+    <message>
+        <source>Check the clocks of all nodes. If they are right, this ends by itself at that time.</source>
+        <translation>请检查所有节点的时钟。如果时钟正确，此情况到那时会自行结束。</translation>
+    </message>
+    <message>
+        <source>The connected node sees no majority, so it may be the one that is cut off. Check the network, and whether the other nodes are running.</source>
+        <translation>当前连接的节点看不到多数节点，因此失去联系的可能正是它。请检查网络以及其他节点是否在运行。</translation>
+    </message>
+    <message>
+        <source>If it has lost its vote through nesoi voters set --force, it must stay off, or it could form a second majority. Otherwise, start it again or remove it.</source>
+        <translation>如果它因 nesoi voters set --force 失去了投票权，就必须保持关闭，否则可能形成第二个多数。如果不是，请重新启动或移除它。</translation>
+    </message>
+    <message>
+        <source>The deletion of the application was overwritten by a write that had not seen it.</source>
+        <translation>应用的删除被一次不知晓它的写入覆盖了。</translation>
+    </message>
+    <message>
+        <source>Delete the application again, or acknowledge this entry to keep it.</source>
+        <translation>请再次删除该应用，或确认此条目以保留它。</translation>
+    </message>
+    <message>
+        <source>A change was overwritten by a deletion that had not seen it.</source>
+        <translation>一项更改被一次不知晓它的删除覆盖了。</translation>
+    </message>
+    <message>
+        <source>Restore that version from the history, or acknowledge this entry.</source>
+        <translation>请从历史记录中恢复该版本，或确认此条目。</translation>
     </message>
 </context>
 <context>

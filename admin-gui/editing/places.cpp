@@ -75,6 +75,8 @@ Place placeOfEntry(const AttentionEntry &entry)
         return placeOfMember(entry.member());
     if (entry.situation == StatusSituation::Urgent)
         return placeOf(path->part(ResourceKind::Rollout));
+    if (entry.type == ChangeOverwritten)
+        return placeOfChange(entry.path, entry.timeIn(u"lost_version"));
     Place instances{pageId::applications, QString::fromLatin1(entry.path) + QLatin1StringView("/status")};
     if (entry.type == VersionRefused && entry.timeIn(u"working_version") > 0)
         return instances;

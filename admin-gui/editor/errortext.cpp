@@ -206,6 +206,12 @@ QString warningText(const FileWarning &warning)
     return parts.join(u' ');
 }
 
+QString warningText(const ApiWarning &warning)
+{
+    return warning.is("no-keys") ? ErrorText::tr("This change removes all keys of the configuration.")
+                                 : QString::fromStdString(warning.text);
+}
+
 QString formatTitle(ConfigFormat format)
 {
     if (format == ConfigFormat::Json)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "common/api/warnings/apiwarning.h"
 #include "common/files/advice/warnings.h"
 #include "common/files/formats/format.h"
 #include "editor/text/jsontokenizer.h"
@@ -29,6 +30,9 @@ namespace nesoi
 
 /// Returns sentences that name both readings of a warning, and say what to do. They do not name its line.
 [[nodiscard]] QString warningText(const FileWarning &warning);
+
+/// Returns the text of a node's warning, in English if there is no translation.
+[[nodiscard]] QString warningText(const ApiWarning &warning);
 
 /// Returns the name of a format for the user, such as "YAML".
 [[nodiscard]] QString formatTitle(ConfigFormat format);

@@ -9,6 +9,7 @@
 #include "models/hostmodel.h"
 
 #include <QDateTime>
+#include <QJsonArray>
 #include <QLocale>
 #include <QStringList>
 
@@ -29,11 +30,21 @@ struct EntryDetails {
     [[nodiscard]] QString text(QStringView key) const { return object[key].toString(); }
     [[nodiscard]] int count(QStringView key) const { return object[key].toInt(); }
     [[nodiscard]] QString number(QStringView key) const { return QLocale().toString(count(key)); }
-    [[nodiscard]] QDateTime expiry() const { return QDateTime::fromString(text(u"expires") + u'Z', Qt::ISODate); }
-    [[nodiscard]] bool hasExpired() const { return expiry() < QDateTime::currentDateTimeUtc(); }
-    [[nodiscard]] QString expiryText() const
+    [[nodiscard]] QDateTime time(QStringView key) const { return QDateTime::fromString(text(key) + u'Z', Qt::ISODate); }
+    [[nodiscard]] QString timeText(QStringView key) const
     {
-        return QLocale().toString(expiry().toLocalTime(), QLocale::ShortFormat);
+        return QLocale().toString(time(key).toLocalTime(), QLocale::ShortFormat);
+    }
+    [[nodiscard]] bool hasExpired() const { return time(u"expires") < QDateTime::currentDateTimeUtc(); }
+    [[nodiscard]] QString expiryText() const { return timeText(u"expires"); }
+    /// Returns both ends of each broken link.
+    [[nodiscard]] QString linksText() const
+    {
+        QStringList pairs;
+        const QJsonArray links = object[u"links"].toArray();
+        for (const QJsonValue link : links)
+            pairs << link[0].toString() + u" ↔ "_s + link[1].toString();
+        return pairs.join(u", "_s) + (count(u"count") > pairs.size() ? u", …"_s : QString());
     }
 };
 
@@ -216,6 +227,19 @@ StatusTexts::Description StatusTexts::describeType(StatusType type, const QJsonO
     case EmergencyWrite:
         return {tr("An emergency write or an urgent rollout bypassed the policy."),
                 tr("Review the change in the history."), tr("emergency")};
+    case ChangeOverwritten:
+        return {tr("A change was overwritten by a write that had not seen it."),
+                tr("Open it in the history, and make it again. If it is not needed, acknowledge this entry.")};
+    case LinkBroken:
+        //: %1: pairs of addresses.
+        return {tr("Nodes are running, but cannot reach each other directly: %1.").arg(details.linksText()),
+                tr("Check the network and the firewalls between them. Allow UDP and TCP in both directions.")};
+    case TimestampsAhead:
+        //: %1: date and time.
+        return {tr("Stored timestamps lie in the future, up to %1. Until then, further changes of these resources "
+                   "get wrong times, too.")
+                    .arg(details.timeText(u"until")),
+                tr("Check the clocks of all nodes. If they are right, this ends by itself at that time.")};
     case NodeDead:
         return {tr("The node is dead."), tr("Start it again, or remove it from the cluster.")};
     case NodeLeft:
@@ -360,6 +384,18 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
         return explain(tr("Another application was refused with it, and cannot be reverted."), usual.nextStep);
     case Voter:
         return advise(tr("Start it, or hand its vote over with nesoi voters set."));
+    case InMinority:
+        return advise(tr("The connected node sees no majority, so it may be the one that is cut off. Check the "
+                         "network, and whether the other nodes are running."));
+    case MaybeFormerVoter:
+        return advise(tr("If it has lost its vote through nesoi voters set --force, it must stay off, or it could form "
+                         "a second majority. Otherwise, start it again or remove it."));
+    case DeletionLost:
+        return {tr("The deletion of the application was overwritten by a write that had not seen it."),
+                tr("Delete the application again, or acknowledge this entry to keep it.")};
+    case LostToDeletion:
+        return {tr("A change was overwritten by a deletion that had not seen it."),
+                tr("Restore that version from the history, or acknowledge this entry.")};
     case MemoryLow:
         return {tr("The node uses more than 60 % of its memory."), usual.nextStep};
     }

@@ -140,6 +140,7 @@ private Q_SLOTS:
     void repeatedRemovalSucceeds();
     void warnsOfAWriteThatTheNodeHasDecidedAlone();
     void warnsIfTheNodeIsCutOff();
+    void wordsTheWarningOfRemovedKeys();
     void triesEachAddressOfAName();
     void checksTheCertificateOfTheName();
 };
@@ -276,11 +277,11 @@ void OutcomesTest::repeatedRolloutHasStarted()
     Fixture f;
     QVERIFY(f.begin());
     const QByteArray version = jsonOf(f.rest().get("/app/shop")).value(u"updated_at").toString().toLatin1();
-    f.rest().put("/srv/web/a", hostBody("a", R"(, "nesoi_files": 1, "using": {"/app/shop": ")" + version + "\"}"));
+    f.rest().put("/srv/web/a", hostBody("a", R"(, "nesoi_rollout": 1, "using": {"/app/shop": ")" + version + "\"}"));
     QVERIFY(f.connectThrough(*f.proxy));
     f.repeatWrites();
     Plan plan = planToRemoveFirstHost();
-    plan.delivery = {.rollsOut = true, .allowsUntested = true};
+    plan.delivery.rollsOut = true;
     const PlanReview review = f.open(plan);
     QVERIFY(review.send());
     QVERIFY(f.waitForBanner(u"Rollout started: /app/shop"_s));
@@ -388,6 +389,14 @@ void OutcomesTest::warnsIfTheNodeIsCutOff()
     f.banners->clear();
     QVERIFY(f.open(planToWrite("/app/shop", shop("2"))).send());
     QVERIFY(showsText(f.window, warning) && button(*f.banners, u"Undo…"_s));
+}
+
+void OutcomesTest::wordsTheWarningOfRemovedKeys()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    QVERIFY(f.open(planToWrite("/app/shop", applicationBody("shop"))).send());
+    QVERIFY(f.shows(u"removes all keys of the configuration"_s) && !showsText(f.window, u"nesoi undo"_s));
 }
 
 void OutcomesTest::triesEachAddressOfAName()

@@ -3,6 +3,7 @@
 
 // Needs: long
 
+#include "client/transport/timeparser.h"
 #include "consolefixture.h"
 #include "editing/places.h"
 #include "editing/resource/drafts.h"
@@ -91,6 +92,9 @@ private Q_SLOTS:
     void aFileThatCannotBeWrittenIsBlamedOnTheDisk();
     void onlyWritersAcknowledgeWarnings();
     void revertLeadsToTheRefusedChange();
+    void overwrittenChangeLeadsToItsVersionAndCanBeAcknowledged();
+    void minorityGetsNoAdviceAboutVotes();
+    void brokenLinksNameBothEnds();
     void linksClearOldFilters();
     void warnsOfFailingBackups();
     void saysWhatTheTokenMayNotRead();
@@ -198,6 +202,55 @@ void OverviewPageTest::revertLeadsToTheRefusedChange()
     QVERIFY(versions.version(0).writtenAt > versions.version(0).updatedAt);
     QCOMPARE(versions.version(1).writtenAt, versions.version(1).updatedAt);
     fixture.picture(u"changes-revert"_s);
+}
+
+void OverviewPageTest::overwrittenChangeLeadsToItsVersionAndCanBeAcknowledged()
+{
+    NodeProcess loser;
+    NodeProcess winner;
+    QVERIFY(loser.start(clusterOptions()) && winner.start(clusterOptions()));
+    const QString lost
+        = jsonOf(RestClient(loser.port()).put("/app/shop", applicationBody("shop", "1")))[u"updated_at"].toString();
+    const QDeadlineTimer gap(5'100); // Writes that are closer together cause no entry.
+    QVERIFY(loser.terminate() == 0);
+    QTRY_VERIFY(gap.hasExpired());
+    QCOMPARE(RestClient(winner.port()).put("/app/shop", applicationBody("shop", "2")).status, 201);
+    QVERIFY(loser.start(clusterOptions({&winner})));
+
+    Shown shown(loser.port());
+    auto &list = shown.part<StatusList>();
+    QTRY_VERIFY(rowOf(list, "change-overwritten") >= 0);
+    const int row = static_cast<int>(rowOf(list, "change-overwritten"));
+    QVERIFY(StatusTexts::describe(list.entries().at(row)).summary.startsWith(u"A change was overwritten"));
+    QCOMPARE(placeOfEntry(list.entries().at(row)), placeOfChange("/app/shop", parseTime(lost.toLatin1()).value_or(-1)));
+    list.setCurrentIndex(list.model()->index(row, 0));
+    QTest::keyClick(&list, Qt::Key_Delete);
+    QTRY_VERIFY(!RestClient(loser.port()).get("/status").body.contains("change-overwritten"));
+}
+
+void OverviewPageTest::minorityGetsNoAdviceAboutVotes()
+{
+    // As from a node of release 0.5.0
+    const auto adviceWith = [](const QByteArray &gap) {
+        const QByteArray json = R"({"incomplete": [{"reason": ")" + gap + R"("}], "entries": [
+            {"type": "node-dead", "situation": "voter"}, {"type": "voter-absent"}, {"type": "voters-incomplete"}]})";
+        const AttentionReport report = parseAttentionReport(json).value_or(AttentionReport());
+        QStringList steps;
+        for (const AttentionEntry &entry : report.entries)
+            steps << StatusTexts::describe(entry).nextStep;
+        return steps;
+    };
+    QCOMPARE(adviceWith("no-leader").filter(u"nesoi voters set"_s).size(), 3);
+    QCOMPARE(adviceWith("cut-off").filter(u"sees no majority"_s).size(), 3);
+    QVERIFY(adviceWith("cut-off").filter(u"vote"_s).isEmpty());
+}
+
+void OverviewPageTest::brokenLinksNameBothEnds()
+{
+    const auto report = parseAttentionReport(R"({"complete": true, "entries": [{"type": "link-broken",
+        "path": "/cluster", "details": {"links": [["a:1", "c:1"], ["b:1", "c:1"]], "count": 3}}]})");
+    QVERIFY(report.has_value());
+    QVERIFY(StatusTexts::describe(report->entries.first()).summary.contains(u"a:1 ↔ c:1, b:1 ↔ c:1, …"));
 }
 
 void OverviewPageTest::linksClearOldFilters()

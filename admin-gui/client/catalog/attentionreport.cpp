@@ -51,6 +51,18 @@ std::optional<AttentionReport> beginReport(const QJsonObject &object, QStringVie
     return report;
 }
 
+/// Compat(0.5.0): Such a node advises handing over votes even if it is the one that is cut off.
+void markMinority(AttentionReport &report)
+{
+    using enum StatusType;
+    if (std::ranges::count(report.gaps, "cut-off"_ba, &AttentionReport::Gap::reason) == 0)
+        return;
+    for (AttentionEntry &entry : report.entries) {
+        if (entry.situation && entry.isOneOf({NodeDead, NodeLeft, VoterAbsent, VotersIncomplete}))
+            entry.situation = StatusSituation::InMinority;
+    }
+}
+
 /// usedIn: the member `used_in` of the status.
 void indexEntries(AttentionReport &report, const QJsonObject &usedIn)
 {
@@ -144,6 +156,7 @@ std::optional<AttentionReport> parseAttentionReport(const QByteArray &json)
     const QJsonArray entries = object["entries"_L1].toArray();
     for (const auto &value : entries)
         report->entries << parseAttentionEntry(value.toObject());
+    markMinority(*report);
     indexEntries(*report, object["used_in"_L1].toObject());
     report->knowsUses = object.contains("used_in"_L1);
     const QJsonArray unhealthy = object["unhealthy"_L1].toArray();

@@ -7,6 +7,7 @@
 #include "client/jobs/requestqueue.h"
 #include "client/jobs/resourcetexts.h"
 #include "common/api/warnings/filewarnings.h"
+#include "editor/errortext.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 #include "rollout/records/rollout.h"
@@ -115,7 +116,7 @@ QStringList ResourceWriter::newWarningsOf(const ApiResponse &response) const
     QStringList warnings;
     for (const ApiWarning &warning : withoutKnownWarnings(response.warnings, known)) {
         if (!m_write.isRefusalKnown || !warning.is("refused-base"))
-            warnings << QString::fromStdString(warning.text);
+            warnings << warningText(warning);
     }
     return warnings;
 }

@@ -34,7 +34,7 @@ struct SendOutcome {
     /// Refused and Unreached: a sentence for the user. Conflict: one only if `now` may be from this write.
     QString reason{};
     bool mayBeWritten = false; ///< Refused and Unreached: the write may have happened all the same.
-    QStringList warnings{}; ///< Written: those of the node that the console does not find itself. They are in English.
+    QStringList warnings{}; ///< Written: those of the node that the console does not find itself. Most are English.
     bool isPending = false; ///< Written: the node has responded with 202, so the change has not happened yet.
     WriteRisk risk = WriteRisk::None; ///< Written: why it may still be overwritten.
 };

@@ -6,6 +6,7 @@
 #include "client/transport/clusterclient.h"
 #include "common/text/names.h"
 #include "editing/plan/planeffects.h"
+#include "editor/errortext.h"
 #include "models/agetext.h"
 #include "rollout/requests/reviews.h"
 
@@ -134,7 +135,7 @@ QString ProposalReview::describe(const ApiWarning &warning)
         return tr("No instance can try the change now, so it fails if it is approved. Wait until one is back.");
     if (warning.is("no-instances"))
         return tr("No instance could try the change when it was proposed.");
-    return warning.is("refused-base") ? PlanEffects::refusedBaseText() : QString::fromStdString(warning.text);
+    return warning.is("refused-base") ? PlanEffects::refusedBaseText() : warningText(warning);
 }
 
 QString ProposalReview::urgencyText()
