@@ -39,6 +39,8 @@ void ClockFilter::add(qint64 requestSent, qint64 requestReceived, qint64 respons
     };
     if (std::ranges::any_of(m_samples, isMuchBetter))
         return;
+    if (m_samples.empty())
+        m_sinceUs = responseReceived;
     if (m_samples.size() < sampleCount) {
         m_samples.push_back(sample);
         m_last = m_samples.size() - 1;
@@ -46,6 +48,14 @@ void ClockFilter::add(qint64 requestSent, qint64 requestReceived, qint64 respons
         m_last = (m_last + 1) % sampleCount;
         m_samples[m_last] = sample;
     }
+}
+
+void ClockFilter::discountPause(qint64 pauseUs, qint64 afterUs)
+{
+    if (m_sinceUs > afterUs)
+        return;
+    for (Sample &sample : m_samples)
+        sample.offsetUs += pauseUs;
 }
 
 std::optional<qint64> ClockFilter::offsetUs() const

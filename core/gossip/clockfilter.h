@@ -22,6 +22,10 @@ public:
     /// node's steady clock, the others of the other node's wall clock.
     void add(qint64 requestSent, qint64 requestReceived, qint64 responseSent, qint64 responseReceived);
 
+    /// Corrects the samples after this node's steady clock has stood still for a time, at some moment after another
+    /// time of that clock. If all samples may be from after that moment, they stay as they are.
+    void discountPause(qint64 pauseUs, qint64 afterUs);
+
     [[nodiscard]] std::optional<qint64> offsetUs() const;
 
 private:
@@ -32,6 +36,7 @@ private:
     };
     std::vector<Sample> m_samples; ///< At most sampleCount, written in turn.
     size_t m_last = 0; ///< The newest sample.
+    qint64 m_sinceUs = 0; ///< The samples have agreed with each other since this time.
 };
 
 } // namespace nesoi

@@ -40,14 +40,13 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     if (!sender)
         return;
     past = Roster::Past::Named;
-    if (head.kind == MessageKind::Ack) {
-        const auto answeredAt = static_cast<qint64>(head.sentAtUs);
-        sender->clock.add(static_cast<qint64>(head.echoUs), answeredAt - static_cast<qint64>(head.delayUs), answeredAt,
-                          now * 1000);
-    }
+    if (head.kind == MessageKind::Ack)
+        measureClock(*sender, head);
     const bool wasLevelKnown = sender->details.revision != 0;
     updateDetails(message);
     updateEntries(message, isInContact);
+    if (head.kind == MessageKind::Syn && !message.range && isInContact)
+        shareSuspicions(message);
     if (message.range == IdRange() && isInContact)
         sender->majority = majorityOf(message.entries);
     if (sender->generation == 1 && sender->state != MemberState::Left)
@@ -204,6 +203,16 @@ void GossipNode::Private::updateDetails(const Message &message)
         } else if (details.address != self.address) {
             breakTie(details.address, details);
         }
+    }
+}
+
+/// Handles a datagram of askAboutSuspects(). If this node has no newer heartbeat either, it tries to get one.
+void GossipNode::Private::shareSuspicions(const Message &message)
+{
+    for (const DigestEntry &entry : message.entries) {
+        KnownMember *member = members.find(entry.id);
+        if (member && member->generation == entry.generation && member->heartbeat == entry.heartbeat)
+            members.suspect(*member, now);
     }
 }
 

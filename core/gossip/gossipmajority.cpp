@@ -25,6 +25,7 @@ constexpr quint64 newcomerHeartbeats = 120;
 constexpr size_t maxConfirmingProbes = 128;
 constexpr MonotonicMs minConfirmingPause = 100;
 constexpr MonotonicMs pausePerProbe = 5;
+constexpr MonotonicMs minHoldAfterJump = 10'000;
 
 bool hasNotLeft(const std::unique_ptr<KnownMember> &member)
 {
@@ -348,6 +349,10 @@ void GossipNode::Private::removeReplaced()
 
 ExpiryHorizon GossipNode::expiryHorizon() const
 {
+    // After a jump, the records of live hosts look old until their later heartbeats have arrived.
+    const MonotonicMs maxWait = std::max<qint64>(d->settings.holdMs, minHoldAfterJump);
+    if (d->timeJump && !d->timeJump->isCaughtUp && d->now - d->timeJump->at < maxWait)
+        return {.untilUs = ExpiryHorizon::never, .isHeld = true, .majorityUs = -1, .reapUntilUs = ExpiryHorizon::never};
     const bool isAlone = d->isMajorityAlone();
     const MonotonicMs heardAt = d->heardFromMajority();
     ExpiryHorizon horizon = d->hold.horizon(heardAt, isAlone, d->now);
@@ -365,12 +370,17 @@ void GossipNode::advanceHorizon(MonotonicMs now)
     if (d->hasLeft || now < d->nextConfirming)
         return;
     d->setTime(now);
-    std::vector<NodeId> peers = d->randomPeers(d->members.peers().size());
-    std::ranges::stable_partition(peers, [this](NodeId peer) { return d->voters.contains(peer); });
+    d->probePeers();
+}
+
+void GossipNode::Private::probePeers()
+{
+    std::vector<NodeId> peers = randomPeers(members.peers().size());
+    std::ranges::stable_partition(peers, [this](NodeId peer) { return voters.contains(peer); });
     peers.resize(std::min(peers.size(), maxConfirmingProbes));
     for (const NodeId peer : peers)
-        d->sendProbe(d->members.find(peer)->address, d->formatFor(peer));
-    d->nextConfirming = now + std::max<MonotonicMs>(minConfirmingPause, std::ssize(peers) * pausePerProbe);
+        sendProbe(members.find(peer)->address, formatFor(peer));
+    nextConfirming = now + std::max<MonotonicMs>(minConfirmingPause, std::ssize(peers) * pausePerProbe);
 }
 
 void GossipNode::Private::updateHold()

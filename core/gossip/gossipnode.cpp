@@ -18,6 +18,9 @@ namespace
 {
 
 constexpr size_t maxProbes = 128; // Per tick.
+constexpr int probesBeforeAsking = 2;
+constexpr size_t maxAskedSuspects = 6; // They fit into the smallest datagram.
+constexpr size_t maxLastResponders = 3;
 constexpr size_t maxDigestDatagrams = 64; // Per round.
 constexpr size_t maxOutgoing = 16'384;
 constexpr size_t maxSeedsTried = 8; // Per round.
@@ -91,12 +94,13 @@ void GossipNode::tick(MonotonicMs now, qint64 wallMicroseconds)
     if (d->hasLeft)
         return;
     d->setTime(now, wallMicroseconds);
-    d->clusterAheadUs = d->findClusterAheadUs();
+    d->updateClusterTime();
     d->period = d->store.grace().periodOf(std::max<qint64>(d->clusterTimeUs(), 0));
     d->keepAbsentMembers();
     d->discountPause();
     d->members.advance(now);
     d->sendProbes();
+    d->askAboutSuspects();
     d->pushDeaths();
     d->removeReplaced();
     if (now >= d->nextRound)
@@ -378,6 +382,26 @@ void GossipNode::Private::sendProbes()
     }
 }
 
+/// Asks other members for the heartbeats of suspects that do not respond, because only the links to these may be
+/// broken. Rounds alone bring such heartbeats too late now and then.
+void GossipNode::Private::askAboutSuspects()
+{
+    if (members.suspects().empty() || now < nextAskingAbout)
+        return;
+    std::vector<DigestEntry> entries;
+    for (const NodeId id : members.suspects()) {
+        if (const KnownMember &suspect = *members.find(id);
+            suspect.probes >= probesBeforeAsking && entries.size() < maxAskedSuspects)
+            entries.push_back(entryOf(suspect));
+    }
+    if (entries.empty())
+        return;
+    nextAskingAbout = now + members.probeInterval();
+    for (const NodeId id : lastResponders())
+        send(members.find(id)->address,
+             encode({.header = header(MessageKind::Syn, formatFor(id)), .entries = entries}, cluster));
+}
+
 void GossipNode::Private::sendProbe(const NetworkAddress &to, WireFormat format)
 {
     send(to, encode({.header = header(MessageKind::Syn, format)}, cluster));
@@ -483,6 +507,16 @@ std::vector<NodeId> GossipNode::Private::randomPeers(size_t max)
     std::vector<NodeId> peers = members.peers();
     shuffle(peers);
     peers.resize(std::min(peers.size(), max));
+    return peers;
+}
+
+/// Returns the few live members whose links are most likely to work.
+std::vector<NodeId> GossipNode::Private::lastResponders() const
+{
+    std::vector<NodeId> peers = members.peers();
+    std::erase_if(peers, [this](NodeId id) { return members.find(id)->probes >= probesBeforeAsking; });
+    std::ranges::stable_sort(peers, std::greater(), [this](NodeId id) { return members.find(id)->respondedAt; });
+    peers.resize(std::min(peers.size(), maxLastResponders));
     return peers;
 }
 

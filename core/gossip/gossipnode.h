@@ -25,6 +25,8 @@ namespace nesoi
 
 class Store;
 
+constexpr qint64 timeJumpUs = 1'000'000; ///< A larger change of a clock is a jump, and no error of a measurement.
+
 /// When a node that lacks the cluster's data may begin a cluster, because it finds no live member with data.
 enum class BeginAlone : quint8 {
     Never,
@@ -115,6 +117,8 @@ public:
 
     /// Probes members, so that expiryHorizon() soon reaches the present. Repeat it as long as a host waits for that.
     void advanceHorizon(MonotonicMs now);
+    /// Lets one of the next ticks probe members, because the cluster's time may have jumped.
+    void measureClocks();
 
     // ---- Declared voters
 
@@ -192,6 +196,8 @@ public:
     /// Returns how far the cluster's time is ahead of this node's wall clock, in microseconds. The cluster's time is
     /// the median of all wall clocks, as of the last tick.
     [[nodiscard]] qint64 clusterOffsetUs() const;
+    /// Returns when the cluster's time has last jumped. The node is then not ready until it has caught up.
+    [[nodiscard]] std::optional<MonotonicMs> timeJumpedAt() const;
     /// Returns since when the registry has been up without a break, as far as this node knows: the start of the live
     /// member that started first.
     [[nodiscard]] MonotonicMs upSince() const;

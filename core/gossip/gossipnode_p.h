@@ -41,6 +41,8 @@ struct GossipNode::Private {
     [[nodiscard]] bool isSeedKnown(const NetworkAddress &seed) const;
     [[nodiscard]] bool areSeedsKnown() const;
     void sendProbes();
+    void askAboutSuspects();
+    void probePeers();
     void sendProbe(const NetworkAddress &to, WireFormat format);
     void vote();
     [[nodiscard]] bool mayVote(const std::vector<Candidate> &candidates) const;
@@ -57,6 +59,10 @@ struct GossipNode::Private {
     {
         return now * 1000 + (clusterAheadUs ? *clusterAheadUs : findClusterAheadUs());
     }
+    void updateClusterTime();
+    void measureClock(KnownMember &member, const MessageHeader &ack);
+    void noteOwnPause(qint64 pauseUs, MonotonicMs after);
+    [[nodiscard]] bool endsWaitAfterJump(const KnownMember *peer, MonotonicMs comparedAt) const;
     void restoreTime(const Roster::Time &time);
     [[nodiscard]] Roster::Time timeToSave(qint64 stepMs) const;
 
@@ -71,6 +77,7 @@ struct GossipNode::Private {
     void noteDuplicate(const NetworkAddress &address, quint64 startedAtMs, std::pair<quint64, quint64> progress);
     void updateDetails(const Message &message);
     void updateEntries(const Message &message, bool isInContact);
+    void shareSuspicions(const Message &message);
     void respond(const NetworkAddress &to, const Message &message, std::optional<bool> isEqual);
     struct Differences {
         std::vector<DigestEntry> entries{}; ///< By id.
@@ -90,7 +97,7 @@ struct GossipNode::Private {
     [[nodiscard]] std::vector<NodeId> withFormat3Targets(std::vector<NodeId> targets, NodeId sender);
     [[nodiscard]] std::optional<bool> compareState(const Message &message, const KnownMember &sender);
     void handleComparisonStatus(const Message &message, KnownMember &sender);
-    void noteCompared(quint64 heartbeatThen, WireFormat format, NodeId peer);
+    void noteCompared(quint64 heartbeatThen, MonotonicMs begunAt, WireFormat format, NodeId peer);
     void turnToFormat3(NodeId peer);
     void compareWith(NodeId peer, bool isUrgent);
     void compareAnnounced();
@@ -146,6 +153,7 @@ struct GossipNode::Private {
     void push(std::vector<NodeId> to, size_t maxDatagrams, const std::function<void(DatagramPacker &)> &fill,
               bool isSentToAll = false);
     [[nodiscard]] std::vector<NodeId> randomPeers(size_t max);
+    [[nodiscard]] std::vector<NodeId> lastResponders() const;
     [[nodiscard]] size_t randomBelow(size_t bound) { return static_cast<size_t>(random() % bound); }
     void shuffle(std::vector<NodeId> &ids);
 
@@ -155,6 +163,10 @@ struct GossipNode::Private {
         std::pair<quint64, quint64> progress; ///< Generation, then heartbeat or revision.
         MonotonicMs first;
         int signs = 1;
+    };
+    struct TimeJump {
+        MonotonicMs at;
+        bool isCaughtUp = false;
     };
     struct InProgress {
         Comparison comparison;
@@ -197,18 +209,23 @@ struct GossipNode::Private {
     Roster::Time savedTime; ///< From the data file.
     std::optional<qint64> clusterAheadUs; ///< The cluster's time minus the steady clock, as of the last tick.
     std::optional<qint64> expectedAheadUs; ///< The same, as savedTime suggests it.
+    qint64 ownAheadUs = 0; ///< The wall clock minus the steady clock, as of the last tick.
+    bool wantsClocks = false; ///< GossipNode::measureClocks().
+    std::optional<TimeJump> timeJump; ///< The last one.
+    std::optional<MonotonicMs> ownPauseFoundAt; ///< Of the last noteOwnPause().
     qint64 period = 0; ///< Period of the cluster's time (TombstoneGrace) at the last tick.
     std::optional<MonotonicMs> firstTick;
     MonotonicMs lastTick = 0;
     MonotonicMs nextRound = 0;
+    MonotonicMs nextAskingAbout = 0; ///< askAboutSuspects() sends nothing earlier.
     std::vector<NodeId> nextPeers; ///< The members to talk to in the next rounds, from the back.
     /// Members whose details will be pushed, each with the member that sent them.
     std::map<NodeId, NodeId> detailsToPush;
 
     bool isHealthy = true;
     std::optional<MonotonicMs> diskSlowSince;
-    /// Since when the node has been waiting for a comparison with a live member: since its start or its last
-    /// storage error.
+    /// Since when the node has been waiting for a comparison with a live member: since its start, its last
+    /// storage error or a jump of the time.
     std::optional<MonotonicMs> waitsSince;
     bool isReady = false;
     bool hasCaughtUp = !self.hasData; ///< A node without data has missed nothing when it has copied all of it.
@@ -221,7 +238,7 @@ struct GossipNode::Private {
     std::map<NodeId, std::set<quint16>> announced; ///< Parts with new records that are too large for a datagram.
 
     CutOffHold hold;
-    MonotonicMs nextConfirming = 0; ///< advanceHorizon() does not probe earlier.
+    MonotonicMs nextConfirming = 0; ///< probePeers() does not probe earlier.
 
     std::optional<MonotonicMs> lastWrite;
     MonotonicMs sharedUntil = -1; ///< Some member has had everything that this node had at this time.

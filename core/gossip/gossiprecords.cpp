@@ -202,7 +202,7 @@ std::optional<bool> GossipNode::Private::compareState(const Message &message, co
     if (isEqual) {
         noteShared(now, format);
         if (sender.isLive()) // Otherwise noteCompared() would not know that it has more than format 2 carries.
-            noteCompared(heartbeat, format, sender.id);
+            noteCompared(heartbeat, now, format, sender.id);
     } else {
         compareWith(sender.id, message.state->isUrgent);
     }
@@ -223,14 +223,14 @@ void GossipNode::Private::handleComparisonStatus(const Message &message, KnownMe
         noteHeld(sender, std::min(askedAt, now), format);
         noteShared(std::min(askedAt, now), format);
         sender.fetchedUntil = std::max(sender.fetchedUntil, std::min(askedAt, now));
-        noteCompared(heartbeat, format, sender.id);
+        noteCompared(heartbeat, askedAt, format, sender.id);
     } else {
         compareWith(sender.id, false);
     }
 }
 
-/// Records a finished comparison. heartbeatThen: when the comparison began.
-void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format, NodeId peer)
+/// Records a finished comparison. heartbeatThen: the own heartbeat at its beginning.
+void GossipNode::Private::noteCompared(quint64 heartbeatThen, MonotonicMs begunAt, WireFormat format, NodeId peer)
 {
     if (!joining.isComplete())
         return;
@@ -249,7 +249,10 @@ void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format,
         hasCaughtUp = hasCaughtUp || member->heartbeat > newHeartbeats;
     }
     comparedHeartbeat = heartbeatThen;
-    waitsSince.reset();
+    if (endsWaitAfterJump(member, begunAt))
+        waitsSince.reset();
+    else if (begunAt < timeJump->at)
+        sendSynTo(peer);
     failedComparisons = 0;
     updateReadiness();
 }
@@ -390,7 +393,7 @@ void GossipNode::Private::endComparison(NodeId peer, bool isFinished)
         if (ended.comparison.isComplete()) {
             const WireFormat format = ended.comparison.format();
             joining.noteCopied();
-            noteCompared(ended.heartbeat, format, peer);
+            noteCompared(ended.heartbeat, ended.begunAt, format, peer);
             if (KnownMember *member = members.find(peer); member && !hasLeft) {
                 member->fetchedUntil = std::max(member->fetchedUntil, ended.begunAt);
                 send(member->address,
@@ -411,6 +414,8 @@ void GossipNode::Private::updateReadiness()
     const bool isAlone = waitsSince && members.all().empty() && areSeedsKnown();
     if (joining.hasData() && (hasWaited || isAlone))
         waitsSince.reset();
+    if (timeJump && !waitsSince)
+        timeJump->isCaughtUp = true;
     if (joining.hasData())
         fetches.update(members, {.leader = leader, .isCutOff = isCutOff(), .hasWaited = hasWaited}, now);
     isReady = joining.hasData() && isHealthy && firstTick && !waitsSince && !fetches.isBehind();

@@ -1,12 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// The cluster's time: the median of all wall clocks, and what a node keeps about it for its next start.
+// The cluster's time: the median of all wall clocks, its jumps, and what a node keeps about it for its next start.
 
 #include "gossip/gossipnode_p.h"
 
 #include <algorithm>
 #include <cmath>
+#include <cstdlib>
 #include <limits>
 #include <span>
 #include <utility>
@@ -88,6 +89,83 @@ qint64 GossipNode::Private::findClusterAheadUs() const
     });
     const auto expected = lacksClock ? std::optional(expectedAheadUs.value_or(ownAhead)) : std::nullopt;
     return medianOfMachines(votes, expected);
+}
+
+std::optional<MonotonicMs> GossipNode::timeJumpedAt() const
+{
+    return d->timeJump ? std::optional(d->timeJump->at) : std::nullopt;
+}
+
+void GossipNode::measureClocks()
+{
+    d->wantsClocks = true;
+}
+
+/// A jump may mean that the machine was paused, so the node must catch up, unless it sees no live member.
+void GossipNode::Private::updateClusterTime()
+{
+    const qint64 ahead = findClusterAheadUs();
+    const qint64 jumpUs = ahead - std::exchange(clusterAheadUs, ahead).value_or(ahead);
+    const qint64 ownAhead = wallUs - now * 1000;
+    if (std::abs(ownAhead - std::exchange(ownAheadUs, ownAhead)) > timeJumpUs && firstTick)
+        wantsClocks = true;
+    if (wantsClocks && now >= nextConfirming) {
+        wantsClocks = false;
+        probePeers();
+    }
+    const bool hasJumped = std::abs(jumpUs) > timeJumpUs && !members.peers().empty();
+    if (hasJumped) {
+        timeJump = TimeJump{.at = now};
+        waitsSince = waitsSince.value_or(now);
+        nextComparison = now;
+    }
+    if (hasJumped || (timeJump && !timeJump->isCaughtUp && now >= nextRound)) {
+        for (const NodeId peer : lastResponders())
+            sendSynTo(peer);
+    }
+}
+
+/// If a member's clock has leapt, either it was set, or this machine was paused. Only in a pause has the member also
+/// made the rounds for that time.
+void GossipNode::Private::measureClock(KnownMember &member, const MessageHeader &ack)
+{
+    const std::optional<qint64> before = member.clock.offsetUs();
+    const auto answeredAt = static_cast<qint64>(ack.sentAtUs);
+    member.clock.add(static_cast<qint64>(ack.echoUs), answeredAt - static_cast<qint64>(ack.delayUs), answeredAt,
+                     now * 1000);
+    const qint64 leapUs = before ? member.clock.offsetUs().value_or(*before) - *before : 0;
+    const auto last = std::exchange(member.measured, KnownMember::Measurement{now, ack.heartbeat});
+    wantsClocks = wantsClocks || std::abs(leapUs) > timeJumpUs;
+    const auto hasRunLongerBy = [&](qint64 timeUs) {
+        const qint64 rounds = (now - last->at + timeUs / 1000) / settings.intervalMs;
+        return ack.heartbeat > last->heartbeat && std::cmp_greater(ack.heartbeat - last->heartbeat - 1, rounds);
+    };
+    if (!last || !hasRunLongerBy(timeJumpUs / 2))
+        return;
+    member.outranAt = now;
+    if (leapUs > timeJumpUs && last->at >= ownPauseFoundAt && hasRunLongerBy(leapUs / 2))
+        noteOwnPause(leapUs, last->at);
+}
+
+/// The clocks of the other members have run on, too. Those that cannot be measured again would keep the old time.
+void GossipNode::Private::noteOwnPause(qint64 pauseUs, MonotonicMs after)
+{
+    ownPauseFoundAt = now;
+    for (const auto &member : members.all())
+        member->clock.discountPause(pauseUs, after * 1000);
+    if (expectedAheadUs)
+        *expectedAheadUs += pauseUs;
+}
+
+/// Other members may have been paused together with this node. So at first, it waits for one that has kept running.
+bool GossipNode::Private::endsWaitAfterJump(const KnownMember *peer, MonotonicMs comparedAt) const
+{
+    if (!timeJump || timeJump->isCaughtUp)
+        return true;
+    const auto hasKeptRunning = [this](const auto &member) { return member->outranAt > now - Joining::patience; };
+    return comparedAt >= timeJump->at
+        && (now - timeJump->at >= Joining::patience || (peer && hasKeptRunning(peer))
+            || std::ranges::none_of(members.all(), hasKeptRunning));
 }
 
 /// A machine may lose its time when it is switched off, but the cluster's time does not go back.

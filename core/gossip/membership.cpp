@@ -130,6 +130,12 @@ void Membership::suspectOnReport(KnownMember &member, quint64 heartbeat, Monoton
     member.isReportedDead = true;
 }
 
+void Membership::suspect(KnownMember &member, MonotonicMs now)
+{
+    if (member.state == MemberState::Alive)
+        setState(member, MemberState::Suspect, now);
+}
+
 bool Membership::updateDetails(const MemberDetails &details, MonotonicMs now)
 {
     KnownMember *member = reportHeartbeat(details.id, details.generation, 0, details.left, now);

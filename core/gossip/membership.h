@@ -37,6 +37,14 @@ struct KnownMember {
     bool hasSourceAddress = false; ///< The address is the one that its datagrams come from.
     PhiDetector detector;
     ClockFilter clock{};
+    /// When its clock was last measured, and its heartbeat at that time.
+    struct Measurement {
+        MonotonicMs at = 0;
+        quint64 heartbeat = 0;
+    };
+    std::optional<Measurement> measured{};
+    /// When a measurement last showed that it had made more rounds than this node had time for.
+    std::optional<MonotonicMs> outranAt{};
     std::optional<quint64> comparedHeartbeat{}; ///< Its heartbeat when its last finished comparison began.
     std::optional<MonotonicMs> comparedAt{}; ///< The approximate time of that.
     MonotonicMs holdsUntil = -1; ///< It has everything that this node had at this time.
@@ -84,6 +92,7 @@ struct KnownMember {
 ///       ▲──── heartbeat ──────┘                                                              │
 ///       └──── heartbeat ─────────────────────────────────────────────────────────────────────┘
 ///     Alive ── a peer with equally recent heartbeats considers it dead ──▶ Suspect ── three unanswered probes ──▶ Dead
+///     Alive ── a peer with equally recent heartbeats asks for a newer one ──▶ Suspect
 ///     any ── details say so ──▶ Left (final for its generation) ── forgetAfter ──▶ ∅
 ///
 /// A higher generation means that the node has restarted, so its state is reset. An unknown node that a peer reports as
@@ -109,6 +118,8 @@ public:
     /// Adds a member as dead. Returns it, or null if it is known or should be forgotten by now. A known member
     /// without an address gets that of the entry.
     KnownMember *addDead(const RosterEntry &entry, MonotonicMs now);
+    /// Begins to probe a member, because another one misses its heartbeats, too.
+    void suspect(KnownMember &member, MonotonicMs now);
     /// Stores a member's details if they are newer than the known ones. Returns whether they were.
     bool updateDetails(const MemberDetails &details, MonotonicMs now);
     /// Records the address that a member's datagrams come from. The member is contacted there, at the port that its
@@ -134,6 +145,8 @@ public:
     [[nodiscard]] const std::vector<NodeId> &peers() const { return m_peers; }
     /// Returns the ids of dead members with a known address, in ascending order.
     [[nodiscard]] const std::vector<NodeId> &lost() const { return m_lost; }
+    [[nodiscard]] const std::set<NodeId> &suspects() const { return m_suspects; }
+    [[nodiscard]] MonotonicMs probeInterval() const; ///< For each suspect.
     /// Returns a number that changes when a member's details change, or when a member dies, leaves or comes back.
     [[nodiscard]] quint64 revision() const { return m_revision; }
     /// Returns how many ids were ignored because there are too many members.
@@ -149,7 +162,6 @@ private:
     [[nodiscard]] bool isConfirmedDead(const KnownMember &member, MonotonicMs now) const;
     void schedule(KnownMember &member, MonotonicMs at);
     void updateLists(const KnownMember &member);
-    [[nodiscard]] MonotonicMs probeInterval() const;
 
     Settings m_settings;
     PhiSettings m_phiSettings;

@@ -186,7 +186,7 @@ void ConditionalWrites::ask(const WritePointer &write)
     WriteCall call{.condition = conditionOf(*write), .records = recordsOf(write->outcome)};
     write->calledAt = m_environment.now();
     write->call = m_caller.call(write->leader, std::move(call),
-                                [this, write](const RecordPointer &later) { receive(write, later); });
+                                [this, write](const WriteAnswer &answer) { receive(write, answer.later); });
 }
 
 WriteCall::Condition ConditionalWrites::conditionOf(const Write &write) const

@@ -3,32 +3,28 @@
 
 #pragma once
 
-#include "gossip/gossipnode.h"
+#include "writes/detours.h"
 #include "writes/writecodec.h"
 #include "writes/writeenvironment.h"
 
 #include <functional>
 #include <map>
+#include <optional>
+#include <set>
 #include <vector>
 
 namespace nesoi
 {
 
-/// A call that is sent over TCP.
-struct OutgoingWriteRequest {
-    quint64 number;
-    NetworkAddress to;
-    QByteArray bytes;
-};
-
-/// Repeats calls until they are answered or cancelled: in datagrams, or over TCP if call or answer is too large.
+/// Repeats calls until they are answered or cancelled: in datagrams, or over TCP if call or answer is too large. If the
+/// link to a member is broken, the calls take a detour.
 class WriteCaller
 {
 public:
-    /// later: WriteAnswer::later. Null if the member has stored the records.
-    using Answered = std::function<void(const RecordPointer &later)>;
+    /// answer: of the kind Stored or Later.
+    using Answered = std::function<void(const WriteAnswer &answer)>;
 
-    explicit WriteCaller(const WriteEnvironment &environment);
+    WriteCaller(const WriteEnvironment &environment, Detours &detours);
 
     /// Gives the call its number, and returns it. answered: if it is empty, the call is sent only once.
     quint64 call(const WritePeer &to, WriteCall call, Answered answered);
@@ -37,13 +33,19 @@ public:
     [[nodiscard]] std::optional<MonotonicMs> seenWaitingAt(quint64 number) const;
 
     void receive(const WriteAnswer &answer);
-    void requestEnded(quint64 number); ///< With or without an answer.
     void tick();
 
     /// Adds what is to be sent now.
-    void take(std::vector<OutgoingDatagram> &datagrams, std::vector<OutgoingWriteRequest> &requests);
+    void take(OutgoingWrites &outgoing);
 
 private:
+    /// The latest request over TCP for a call, while it is in flight.
+    struct Request {
+        quint64 id;
+        Way way;
+        MonotonicMs sentAt;
+        bool hasSpare = false; ///< The call was also sent on another way.
+    };
     struct Call {
         WritePeer to;
         QByteArray bytes;
@@ -52,13 +54,23 @@ private:
         std::optional<MonotonicMs> repeatAt{}; ///< Nothing while it is in m_due or on its way over TCP.
         std::optional<MonotonicMs> seenWaitingAt{};
         bool needsTcp = false;
+        std::optional<Request> request{};
     };
+    void makeDue(quint64 number, Call &call);
     void scheduleRepeat(Call &call) const;
+    void watchRequest(quint64 number, Call &call);
+    void sendSpare(quint64 number, Call &call);
+    quint64 sendRequest(quint64 number, const Call &call, const Way &way);
+    void requestEnded(quint64 number, quint64 id, QByteArrayView response);
+    [[nodiscard]] QByteArray headFor(const WritePeer &to, const Way &way) const;
 
     const WriteEnvironment &m_environment;
+    Detours &m_detours;
     quint64 m_nextNumber;
+    quint64 m_lastRequestId = 0;
     std::map<quint64, Call> m_calls;
-    std::vector<quint64> m_due;
+    std::set<quint64> m_due;
+    std::vector<OutgoingWriteRequest> m_requests; ///< To be sent.
 };
 
 } // namespace nesoi

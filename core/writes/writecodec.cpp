@@ -5,6 +5,8 @@
 
 #include "gossip/wirecodec.h"
 
+#include <set>
+
 namespace nesoi
 {
 
@@ -16,7 +18,8 @@ constexpr QByteArrayView writeMagic("NW");
 enum class WriteMessageKind : quint8 { Calls = 1, Answers = 2 };
 enum class WriteCallKind : quint8 { Copy = 1, Decide = 2 };
 
-Encoder beginWriteMessage(WriteMessageKind kind, quint64 cluster)
+template <typename Kind>
+Encoder beginWriteMessage(Kind kind, quint64 cluster)
 {
     Encoder out;
     out.raw(writeMagic);
@@ -53,6 +56,8 @@ std::optional<WriteAnswer> decodeWriteAnswer(Decoder in)
     WriteAnswer answer{.number = in.fixed64(), .kind = static_cast<Kind>(in.byte())};
     if (answer.kind == Kind::Later)
         answer.later = decodeRecord(in, maxWriteMessageBytes, WireFormat::V3);
+    else if (answer.kind == Kind::Stored && !in.atEnd())
+        answer.clusterTimeUs = static_cast<qint64>(in.fixed64());
     const bool isValid
         = answer.later || answer.kind == Kind::Stored || answer.kind == Kind::TooLarge || answer.kind == Kind::Waiting;
     return isValid && !in.failed() ? std::optional(std::move(answer)) : std::nullopt;
@@ -96,7 +101,24 @@ QByteArray encode(const WriteAnswer &answer)
     out.byte(static_cast<quint8>(answer.kind));
     if (answer.later)
         encode(out, *answer.later, WireFormat::V3);
+    else if (answer.clusterTimeUs != 0)
+        out.fixed64(static_cast<quint64>(answer.clusterTimeUs));
     return wrapWriteItem(out);
+}
+
+QByteArray encode(const DetourMessage &message, quint64 cluster)
+{
+    Encoder out = beginWriteMessage(message.kind, cluster);
+    out.varint(message.route.size());
+    for (const NodeId id : message.route)
+        out.fixed64(id.value);
+    if (message.kind == DetourMessage::Kind::Carry)
+        out.raw(message.content);
+    else
+        out.fixed64(message.search);
+    if (message.kind == DetourMessage::Kind::Seek)
+        out.byte(static_cast<quint8>(message.wantedRelays));
+    return out.take();
 }
 
 std::vector<QByteArray> packWriteMessages(const QByteArray &head, std::span<const QByteArray> items, qsizetype mtu)
@@ -136,6 +158,32 @@ std::optional<WriteMessage> decodeWriteMessage(QByteArrayView bytes, quint64 clu
         }
     }
     return in.failed() ? std::nullopt : std::optional(std::move(message));
+}
+
+std::optional<DetourMessage> decodeDetourMessage(QByteArrayView bytes, quint64 cluster)
+{
+    using Kind = DetourMessage::Kind;
+    if (!isWriteMessage(bytes))
+        return std::nullopt;
+    Decoder in(bytes.sliced(writeMagic.size()));
+    DetourMessage message{.kind = static_cast<Kind>(in.byte())};
+    if (in.fixed64() != cluster || message.kind < Kind::Carry || message.kind > Kind::Found)
+        return std::nullopt;
+    const quint64 members = in.varint();
+    if (members < 2 || members > 2 + DetourMessage::maxRelays)
+        return std::nullopt;
+    while (message.route.size() < members)
+        message.route.push_back({in.fixed64()});
+    if (message.kind != Kind::Carry)
+        message.search = in.fixed64();
+    if (message.kind == Kind::Seek)
+        message.wantedRelays = in.byte();
+    if (in.failed() || message.wantedRelays > DetourMessage::maxRelays
+        || std::set(message.route.begin(), message.route.end()).size() < members)
+        return std::nullopt;
+    if (message.kind == Kind::Carry)
+        message.content = bytes.sliced(encode(message, cluster).size());
+    return message;
 }
 
 } // namespace nesoi

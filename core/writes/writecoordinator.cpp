@@ -4,6 +4,7 @@
 #include "writes/writecoordinator.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <memory>
 #include <utility>
 
@@ -16,6 +17,12 @@ namespace
 constexpr size_t maxCoordinatedWrites = 65'536;
 constexpr qint64 maxCoordinatedBytes = 256 * 1024 * 1024;
 constexpr MonotonicMs askMoreAfter = 200;
+constexpr MonotonicMs timeToMeasureClocks = 1000;
+
+QByteArray headOfAnswersOn(const Way &way, quint64 cluster)
+{
+    return way.head(cluster) + headOfAnswers(cluster);
+}
 
 } // namespace
 
@@ -39,7 +46,8 @@ void WriteCoordinator::write(WriteRequest &&request, Finished finished)
                            .required = request.copies,
                            .needsVoters = request.needsVoters,
                            .bytes = bytes,
-                           .begun = m_environment.now()});
+                           .begun = m_environment.now(),
+                           .clusterAheadUs = clusterAheadUs()});
     if (!request.isConditional())
         return storeHere(id, std::move(request));
     m_conditional.add(std::move(request), [this, id](WriteOutcome &&outcome) { stored(id, std::move(outcome)); });
@@ -88,10 +96,33 @@ void WriteCoordinator::beginCopies(quint64 id, std::vector<RecordPointer> record
 
 void WriteCoordinator::finishIfCopied(quint64 id)
 {
-    const Write &write = m_writes.at(id);
-    if (write.outcome && write.copies() >= write.required
-        && (!write.needsVoters || m_environment.roster().hasVotersWith(write.holders)))
+    Write &write = m_writes.at(id);
+    if (!write.outcome)
+        return;
+    if (write.required > 1 && isMisdated(write)) {
+        write.holders.clear();
+        return failCopies(id, misdatedWrite());
+    }
+    if (write.doubtsUntil > m_environment.now())
+        return m_environment.measureClocks();
+    if (write.copies() >= write.required && (!write.needsVoters || m_environment.roster().hasVotersWith(write.holders)))
         finish(id, *write.outcome);
+}
+
+/// Returns the cluster's time minus the steady clock.
+qint64 WriteCoordinator::clusterAheadUs() const
+{
+    return m_environment.clusterTime() - m_environment.now() * 1000;
+}
+
+/// Returns whether the cluster's time has jumped during a write, and its record has the time from before.
+bool WriteCoordinator::isMisdated(const Write &write) const
+{
+    const qint64 ahead = clusterAheadUs();
+    if (std::abs(ahead - write.clusterAheadUs) <= timeJumpUs)
+        return false;
+    const qint64 datedAt = write.outcome->record->time.toMicroseconds() - ahead;
+    return datedAt < write.begun * 1000 - timeJumpUs || datedAt > m_environment.now() * 1000 + timeJumpUs;
 }
 
 /// Calls one member more than needed, so that a slow one causes no delay. Each further time, it doubles the calls.
@@ -106,23 +137,37 @@ void WriteCoordinator::askForCopies(quint64 id, Write &write)
         if (write.calls.contains(peer) || (asksOnlyVoters && !roster.voters.contains(peer.id)))
             continue;
         write.calls[peer]
-            = m_caller.call(peer, {.records = write.records}, [this, id, peer](const RecordPointer &later) {
-                  if (!later)
-                      addHolder(id, peer);
+            = m_caller.call(peer, {.records = write.records}, [this, id, peer](const WriteAnswer &answer) {
+                  if (!answer.later)
+                      addHolder(id, peer, answer.clusterTimeUs);
               });
     }
     write.askMoreAt = m_environment.now() + askMoreAfter;
 }
 
-void WriteCoordinator::addHolder(quint64 id, const WritePeer &peer)
+void WriteCoordinator::addHolder(quint64 id, const WritePeer &peer, qint64 timeOfPeer)
 {
     Write &write = m_writes.at(id);
+    // Either machine may have the wrong time, so this only delays the response.
+    if (!write.doubtsUntil && timeOfPeer > m_environment.clusterTime() + timeJumpUs)
+        write.doubtsUntil = std::min(m_environment.now() + timeToMeasureClocks, write.begun + copiesPatience);
     // The member may have been restarted, or have taken a new id.
     const auto hasSameDisk
         = [&peer](const WritePeer &other) { return other.id == peer.id || other.address == peer.address; };
     if (std::ranges::none_of(write.holders, hasSameDisk))
         write.holders.push_back(peer);
     finishIfCopied(id);
+}
+
+void WriteCoordinator::failCopies(quint64 id, Problem problem)
+{
+    const Write &write = m_writes.at(id);
+    if (write.outcome && !write.outcome->newSecret.isEmpty()) // A repeated write would not show the secret.
+        problem.detail = describeTooFewDisks(write.copies(), write.required)
+            + " have confirmed the new token. It exists, but its secret cannot be shown: see /cluster, "
+            + (write.outcome->created ? "then delete the token and create it again." : "then rotate the token.");
+    finish(id,
+           {.problem = std::move(problem), .decidedBy = write.outcome ? write.outcome->decidedBy : DecidedBy::None});
 }
 
 void WriteCoordinator::finish(quint64 id, WriteOutcome outcome)
@@ -139,6 +184,13 @@ void WriteCoordinator::finish(quint64 id, WriteOutcome outcome)
 void WriteCoordinator::tick()
 {
     const MonotonicMs now = m_environment.now();
+    std::vector<quint64> doubted;
+    for (const auto &[id, write] : m_writes) {
+        if (write.doubtsUntil)
+            doubted.push_back(id);
+    }
+    for (const quint64 id : doubted)
+        finishIfCopied(id);
     std::vector<quint64> late;
     for (auto &[id, write] : m_writes) {
         if (write.required > 1 && now >= write.begun + copiesPatience)
@@ -148,14 +200,7 @@ void WriteCoordinator::tick()
     }
     for (const quint64 id : late) {
         const Write &write = m_writes.at(id);
-        Problem problem = tooFewCopies(write.copies(), write.required);
-        if (write.outcome && !write.outcome->newSecret.isEmpty()) // A repeated write would not show the secret.
-            problem.detail = describeTooFewDisks(write.copies(), write.required)
-                + " have confirmed the new token. It exists, but its secret cannot be shown: see /cluster, "
-                + (write.outcome->created ? "then delete the token and create it again." : "then rotate the token.");
-        finish(
-            id,
-            {.problem = std::move(problem), .decidedBy = write.outcome ? write.outcome->decidedBy : DecidedBy::None});
+        failCopies(id, tooFewCopies(write.copies(), write.required));
     }
     m_turns.tick(now);
     m_responder.tick();
@@ -167,28 +212,42 @@ void WriteCoordinator::tick()
 
 void WriteCoordinator::receive(const NetworkAddress &from, QByteArrayView datagram)
 {
-    std::optional<WriteMessage> message = decodeWriteMessage(datagram, m_environment.cluster);
+    std::optional<DetourMessage> detour = decodeDetourMessage(datagram, m_environment.cluster);
+    if (!detour)
+        receiveMessage({from}, datagram);
+    else if (m_detours.endsHere(*detour))
+        receiveMessage({from, NodeRoute(detour->route.rbegin(), detour->route.rend())}, detour->content);
+    else
+        m_detours.receive(*std::move(detour));
+}
+
+void WriteCoordinator::receiveMessage(const Way &back, QByteArrayView bytes)
+{
+    std::optional<WriteMessage> message = decodeWriteMessage(bytes, m_environment.cluster);
     if (!message)
         return;
     for (const WriteAnswer &answer : message->answers)
         m_caller.receive(answer);
     for (WriteCall &call : message->calls) {
-        m_responder.receive(message->to, std::move(call), [this, from](const std::optional<WriteAnswer> &answer) {
+        m_responder.receive(message->to, std::move(call), [this, back](const std::optional<WriteAnswer> &answer) {
             if (!answer)
                 return;
-            const bool mayFit = !answer->later || answer->later->body().size() < m_environment.mtu;
-            QByteArray bytes = mayFit ? encode(*answer) : QByteArray();
-            if (!mayFit || headOfAnswers(m_environment.cluster).size() + bytes.size() > m_environment.mtu)
-                bytes = encode(WriteAnswer{.number = answer->number, .kind = WriteAnswer::Kind::TooLarge});
-            m_answers[from].push_back(std::move(bytes));
+            const qsizetype room = m_environment.mtu - headOfAnswersOn(back, m_environment.cluster).size();
+            const bool mayFit = !answer->later || answer->later->body().size() < room;
+            QByteArray item = mayFit ? encode(*answer) : QByteArray();
+            if (!mayFit || item.size() > room)
+                item = encode(WriteAnswer{.number = answer->number, .kind = WriteAnswer::Kind::TooLarge});
+            m_answers[back].push_back(std::move(item));
         });
     }
 }
 
-void WriteCoordinator::respond(QByteArrayView request,
-                               const std::function<void(const std::optional<QByteArray> &)> &respond)
+void WriteCoordinator::respond(QByteArrayView request, const Detours::Respond &respond)
 {
-    std::optional<WriteMessage> message = decodeWriteMessage(request, m_environment.cluster);
+    const std::optional<DetourMessage> detour = decodeDetourMessage(request, m_environment.cluster);
+    if (detour && !m_detours.endsHere(*detour))
+        return m_detours.passOn(*detour, respond);
+    std::optional<WriteMessage> message = decodeWriteMessage(detour ? detour->content : request, m_environment.cluster);
     if (!message || message->calls.size() != 1)
         return respond(std::nullopt);
     m_responder.receive(message->to, std::move(message->calls.front()),
@@ -197,21 +256,16 @@ void WriteCoordinator::respond(QByteArrayView request,
                         });
 }
 
-void WriteCoordinator::receiveResponse(quint64 number, QByteArrayView response)
+OutgoingWrites WriteCoordinator::takeOutgoing()
 {
-    m_caller.requestEnded(number);
-    if (const auto message = decodeWriteMessage(response, m_environment.cluster); message && !message->answers.empty())
-        m_caller.receive(message->answers.front());
-}
-
-WriteCoordinator::Outgoing WriteCoordinator::takeOutgoing()
-{
-    Outgoing outgoing;
-    for (const auto &[to, answers] : std::exchange(m_answers, {})) {
-        for (QByteArray &bytes : packWriteMessages(headOfAnswers(m_environment.cluster), answers, m_environment.mtu))
-            outgoing.datagrams.push_back({to, std::move(bytes)});
+    OutgoingWrites outgoing;
+    for (const auto &[way, answers] : std::exchange(m_answers, {})) {
+        const QByteArray head = headOfAnswersOn(way, m_environment.cluster);
+        for (QByteArray &bytes : packWriteMessages(head, answers, m_environment.mtu))
+            outgoing.datagrams.push_back({way.next, std::move(bytes)});
     }
-    m_caller.take(outgoing.datagrams, outgoing.requests);
+    m_caller.take(outgoing);
+    m_detours.take(outgoing);
     return outgoing;
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "writes/conditionalwrites.h"
+#include "writes/detours.h"
 #include "writes/writecaller.h"
 #include "writes/writeresponder.h"
 #include "writes/writeturns.h"
@@ -42,15 +43,8 @@ public:
     /// datagram: one for which isWriteMessage() is true.
     void receive(const NetworkAddress &from, QByteArrayView datagram);
     /// Handles the request of another member. respond: called once; with nothing if the request is not valid.
-    void respond(QByteArrayView request, const std::function<void(const std::optional<QByteArray> &)> &respond);
-    /// Takes the response to an OutgoingWriteRequest; it is empty if none has arrived.
-    void receiveResponse(quint64 number, QByteArrayView response);
-
-    struct Outgoing {
-        std::vector<OutgoingDatagram> datagrams;
-        std::vector<OutgoingWriteRequest> requests;
-    };
-    [[nodiscard]] Outgoing takeOutgoing();
+    void respond(QByteArrayView request, const Detours::Respond &respond);
+    [[nodiscard]] OutgoingWrites takeOutgoing();
 
     [[nodiscard]] quint64 refused() const { return m_conditional.refused(); }
 
@@ -62,11 +56,14 @@ private:
         bool needsVoters = false;
         qint64 bytes = 0;
         MonotonicMs begun = 0;
+        qint64 clusterAheadUs = 0; ///< At the beginning.
         std::vector<RecordPointer> records{}; ///< From the moment at which other members are asked for copies.
         std::optional<WriteOutcome> outcome{}; ///< From the moment at which this node's disk has it.
         std::vector<WritePeer> holders{}; ///< Other members that have it.
         std::map<WritePeer, quint64> calls{};
         MonotonicMs askMoreAt = 0;
+        /// A holder had a later time than this node. Until then, measurements may show that the write is misdated.
+        std::optional<MonotonicMs> doubtsUntil{};
 
         [[nodiscard]] int copies() const { return static_cast<int>(holders.size()) + (outcome ? 1 : 0); }
     };
@@ -76,18 +73,23 @@ private:
     void beginCopies(quint64 id, std::vector<RecordPointer> records);
     void finishIfCopied(quint64 id);
     void askForCopies(quint64 id, Write &write);
-    void addHolder(quint64 id, const WritePeer &peer);
+    void addHolder(quint64 id, const WritePeer &peer, qint64 timeOfPeer);
+    [[nodiscard]] qint64 clusterAheadUs() const;
+    [[nodiscard]] bool isMisdated(const Write &write) const;
+    void failCopies(quint64 id, Problem problem);
     void finish(quint64 id, WriteOutcome outcome);
+    void receiveMessage(const Way &back, QByteArrayView bytes);
 
     const WriteEnvironment m_environment;
-    WriteCaller m_caller{m_environment};
+    Detours m_detours{m_environment};
+    WriteCaller m_caller{m_environment, m_detours};
     WriteTurns m_turns;
     ConditionalWrites m_conditional{m_environment, m_caller, m_turns};
     WriteResponder m_responder{m_environment, m_conditional, m_turns};
     quint64 m_lastId = 0;
     std::map<quint64, Write> m_writes;
     qint64 m_bytes = 0; ///< Of these writes.
-    std::map<NetworkAddress, std::vector<QByteArray>> m_answers; ///< Encoded, to be sent.
+    std::map<Way, std::vector<QByteArray>> m_answers; ///< Encoded, to be sent.
 };
 
 } // namespace nesoi

@@ -20,6 +20,8 @@ struct WriteEnvironment {
     qsizetype mtu = 0; ///< GossipSettings::mtu.
     quint64 firstNumber = 0; ///< Of calls. Random, so that no other process uses the same numbers.
     std::function<MonotonicMs()> now;
+    std::function<qint64()> clusterTime; ///< In microseconds since 1970.
+    std::function<void()> measureClocks; ///< GossipNode::measureClocks().
     std::function<const WriteRoster &()> roster;
     /// Runs a job, perhaps on another thread. Jobs and their done run in the order of the calls.
     std::function<void(Batch::Job job, Done done)> addToBatch;

@@ -156,7 +156,7 @@ void WriteResponder::accept(Call &work)
     work.isAccepted = true;
     if (work.isDraft())
         remember(work.call.number);
-    work.answer(WriteAnswer{.number = work.call.number});
+    work.answer(WriteAnswer{.number = work.call.number, .clusterTimeUs = m_environment.clusterTime()});
     if (work.isDraft() && work.caller() != 0)
         m_turns.end(work.call.condition->path.text(), work.caller());
 }

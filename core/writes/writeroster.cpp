@@ -3,6 +3,7 @@
 
 #include "writes/writeroster.h"
 
+#include "gossip/level.h"
 #include "gossip/message.h"
 
 #include <algorithm>
@@ -37,6 +38,8 @@ WriteRoster WriteRoster::of(const Cluster &cluster)
             roster.self = peer;
         } else if (member.isLive() && member.level > 0 && member.address.port != 0) {
             (member.state == MemberState::Alive ? roster.peers : suspects).push_back(peer);
+            if (member.level >= detourLevel) // Compat(0.5.0): Earlier releases ignore detours.
+                roster.relays.push_back(peer);
             if (member.id == cluster.leader)
                 roster.leader = peer;
         } else if (member.isLive() && member.startedAtMs != 0) {
@@ -95,6 +98,14 @@ Problem tooFewCopies(int confirmed, int required)
             describeTooFewDisks(confirmed, required)
                 + " have confirmed the write. It is not undone, and may still reach all nodes: see /cluster, "
                   "then read the resource or repeat the write."};
+}
+
+Problem misdatedWrite()
+{
+    return {500, "too-few-copies",
+            "The cluster's time has jumped on this node, as after a pause of its machine. The write has a wrong "
+            "timestamp, so its copies do not count. It is not undone, but may lose against an earlier write: read the "
+            "resource, or repeat the write."};
 }
 
 Problem notStoredHere(const Problem &reason)

@@ -51,6 +51,7 @@ struct WriteRoster {
     WritePeer self{};
     std::vector<WritePeer> peers{}; ///< The live members that understand calls. The suspect ones come last.
     size_t suspects = 0;
+    std::vector<WritePeer> relays{}; ///< The peers that understand detours.
     int oldMembers = 0; ///< Compat(0.1.0): Live members that do not understand calls.
     int majority = 1;
     Voters voters{};
@@ -80,6 +81,8 @@ struct WriteRoster {
 [[nodiscard]] QByteArray describeTooFewDisks(int confirmed, int required);
 /// Returns the 500 Problem of a write that may be stored, but not on enough disks.
 [[nodiscard]] Problem tooFewCopies(int confirmed, int required);
+/// Returns the 500 Problem of a write with copies whose timestamp is from before a jump of the time.
+[[nodiscard]] Problem misdatedWrite();
 /// Returns the 500 Problem of a write that other members may have, although the disk of this node has refused it.
 [[nodiscard]] Problem notStoredHere(const Problem &reason);
 

@@ -85,6 +85,7 @@ void ClusterLogger::note(const ClusterView &view, const GossipNode &gossip, Mono
     std::erase_if(m_wrongClocks, isGone);
     noteData(view, gossip, now);
     noteBehind(view);
+    noteTimeJump(view);
     noteLeader(view);
     noteMajority(view, gossip);
     noteRefused(view.gossip, now);
@@ -196,6 +197,14 @@ void ClusterLogger::noteBehind(const ClusterView &view)
     else if (!view.isBehind && m_isBehind)
         qCInfo(lcGossip, "This node no longer counts as behind the other nodes.");
     m_isBehind = view.isBehind;
+}
+
+void ClusterLogger::noteTimeJump(const ClusterView &view)
+{
+    if (std::exchange(m_timeJumpedAt, view.timeJumpedAt) != view.timeJumpedAt && view.timeJumpedAt)
+        qCInfo(lcGossip,
+               "The cluster's time has jumped, because this machine was paused or a clock was wrong. This node is "
+               "not ready and expires no hosts until it has caught up.");
 }
 
 void ClusterLogger::noteLeader(const ClusterView &view)

@@ -30,6 +30,7 @@ private:
     void noteClock(const Member &member);
     void noteData(const ClusterView &view, const GossipNode &gossip, MonotonicMs now);
     void noteBehind(const ClusterView &view);
+    void noteTimeJump(const ClusterView &view);
     void noteLeader(const ClusterView &view);
     void noteMajority(const ClusterView &view, const GossipNode &gossip);
     void noteRefused(const GossipNode::Statistics &gossip, MonotonicMs now);
@@ -42,6 +43,7 @@ private:
     bool m_isCutOff = false;
     bool m_isBehind = false;
     bool m_isHeld = false;
+    std::optional<MonotonicMs> m_timeJumpedAt;
     std::optional<MonotonicMs> m_warnsOfDataAt; ///< Set while the node lacks the cluster's data.
 };
 

@@ -27,6 +27,7 @@ struct ClusterView {
     bool isOpen = true; ///< This node has no cluster key.
     GossipNode::Statistics gossip;
     double clockOffsetMs = 0; ///< How far the cluster's time is ahead of this node's wall clock.
+    std::optional<MonotonicMs> timeJumpedAt{}; ///< GossipNode::timeJumpedAt().
     MonotonicMs upSince = 0; ///< GossipNode::upSince().
     int majority = 1; ///< GossipNode::majority().
     bool isCutOff = false; ///< GossipNode::isCutOff().
@@ -35,7 +36,8 @@ struct ClusterView {
     bool areVotersChanging = false; ///< GossipNode::areVotersChanging().
     ExpiryHorizon horizon{};
     /// Set while this node is stale, which means that it may lack changes of other nodes. It is stale from a fault of
-    /// its disk, from falling behind, or from meeting a ready node after its start, until it is ready.
+    /// its disk, from falling behind, or from meeting a ready node after its start or a jump of the time, until it is
+    /// ready.
     std::optional<MonotonicMs> staleSince{};
     /// Another node is alive and ready. One that has minPriority by its own setting does not count.
     bool hasReadyPeer = false;

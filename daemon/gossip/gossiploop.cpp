@@ -260,9 +260,14 @@ WriteService *GossipLoop::newWriteService()
         m_gossip->push(records, monotonicMilliseconds());
         flush();
     };
-    return new WriteService(
-        {.settings = m_setup.settings, .security = m_setup.security, .writer = m_writer, .send = send, .push = push},
-        this);
+    return new WriteService({.settings = m_setup.settings,
+                             .security = m_setup.security,
+                             .writer = m_writer,
+                             .clock = m_clock,
+                             .send = send,
+                             .push = push,
+                             .measureClocks = [this] { m_gossip->measureClocks(); }},
+                            this);
 }
 
 /// Takes a new id. Another process has the same one, because one data file is a copy of the other, and that process was
@@ -295,6 +300,8 @@ void GossipLoop::tick()
     watchDisk();
     m_writer.publishKeepAlives();
     m_gossip->tick(monotonicMilliseconds(), wallMicroseconds());
+    if (m_gossip->timeJumpedAt() != view()->timeJumpedAt)
+        publish(); // No host may age by the new time before the expiry is held.
     setClusterClock();
     flush();
     if (m_gossip->takeIdConflict())
@@ -411,6 +418,7 @@ void GossipLoop::publish()
     view->gossip = m_gossip->statistics();
     view->gossip.refusedVersion += m_format1Datagrams;
     view->clockOffsetMs = static_cast<double>(m_gossip->clusterOffsetUs()) / 1000;
+    view->timeJumpedAt = m_gossip->timeJumpedAt();
     view->upSince = std::min(m_startedAt, m_gossip->upSince());
     view->majority = m_gossip->majority();
     view->isCutOff = m_gossip->isCutOff();

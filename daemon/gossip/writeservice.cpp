@@ -3,7 +3,6 @@
 
 #include "gossip/writeservice.h"
 
-#include "clocks.h"
 #include "gossip/wirecodec.h"
 
 #include <QRandomGenerator>
@@ -51,6 +50,8 @@ WriteEnvironment WriteService::environment()
             .mtu = m_setup.settings.mtu,
             .firstNumber = QRandomGenerator::system()->generate64(),
             .now = monotonicMilliseconds,
+            .clusterTime = [this] { return m_setup.clock.now(); },
+            .measureClocks = m_setup.measureClocks,
             .roster = [this]() -> const WriteRoster & { return *m_roster; },
             .addToBatch = addToBatch,
             .post = [this](std::function<void()> task) { post(std::move(task)); },
@@ -180,7 +181,7 @@ void WriteService::flush()
     m_hasTurns = m_coordinator.hasTurns();
     if (m_coordinator.needsTick() && !m_tick->isActive())
         m_tick->start(writeTickMs);
-    const WriteCoordinator::Outgoing outgoing = m_coordinator.takeOutgoing();
+    const OutgoingWrites outgoing = m_coordinator.takeOutgoing();
     for (const OutgoingDatagram &datagram : outgoing.datagrams)
         m_setup.send(datagram);
     if (!m_replies.empty()) {
@@ -189,8 +190,8 @@ void WriteService::flush()
             sendReplies(std::move(replies));
     }
     for (const OutgoingWriteRequest &request : outgoing.requests) {
-        const auto received = [this, number = request.number](Result<QByteArray, QString> &&response) {
-            m_coordinator.receiveResponse(number, response ? *response : QByteArray());
+        const auto received = [this, ended = request.ended](Result<QByteArray, QString> &&response) {
+            ended(response ? *response : QByteArray());
             flush();
         };
         m_client->send({.member = request.to,

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "clocks.h"
 #include "gossip/peerclient.h"
 #include "storage/writer.h"
 #include "writes/writecoordinator.h"
@@ -35,8 +36,10 @@ public:
         const GossipSettings &settings;
         PeerSecurity &security;
         Writer &writer;
+        const ClusterClock &clock;
         std::function<void(const OutgoingDatagram &datagram)> send;
         std::function<void(std::span<const RecordPointer> records)> push;
+        std::function<void()> measureClocks;
     };
     WriteService(Setup setup, QObject *parent);
 

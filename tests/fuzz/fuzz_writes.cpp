@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Fuzzes the calls and answers for conditions and copies.
+// Fuzzes the calls, answers and detours for conditions and copies.
 
 #include "fuzzing.h"
 #include "writes/writecodec.h"
@@ -36,9 +36,25 @@ void parseAnswers(QByteArrayView input)
     requireStable(headOfAnswers(cluster), input, &WriteMessage::answers);
 }
 
+void parseDetours(QByteArrayView input)
+{
+    for (const auto kind : {DetourMessage::Kind::Carry, DetourMessage::Kind::Seek, DetourMessage::Kind::Found}) {
+        const QByteArray head = encode(DetourMessage{.kind = kind}, cluster).first(headOfAnswers(cluster).size());
+        const QByteArray bytes = head + input.toByteArray();
+        if (const auto message = decodeDetourMessage(bytes, cluster))
+            require(bytes.startsWith(encode(*message, cluster)), "a detour is passed on unchanged");
+    }
+}
+
+void parseCallsAndDetours(QByteArrayView input)
+{
+    parseCalls(input);
+    parseDetours(input);
+}
+
 } // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    return feedOneOf(std::array{&parseCalls, &parseAnswers}, data, size);
+    return feedOneOf(std::array{&parseCallsAndDetours, &parseAnswers}, data, size);
 }

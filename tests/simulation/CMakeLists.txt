@@ -3,6 +3,7 @@
 
 add_library(nesoi-simulation STATIC
     approvalchecker.cpp
+    brokenlinks.cpp
     clockchecker.cpp
     cluster.cpp
     curveplot.cpp
@@ -24,6 +25,7 @@ add_library(nesoi-simulation STATIC
     majoritychecker.cpp
     measurements.cpp
     mutant.cpp
+    pausedmachines.cpp
     protectedrollouts.cpp
     racingclients.cpp
     receivers.cpp

@@ -110,7 +110,8 @@ void CutOffChecker::ticked(const SimulatedNode &node)
     }
     if (claimsMajority && !state.minority.empty() && node.mayBeMajority(state.minority))
         state.minority.clear();
-    if (horizon.isHeld && now - state.cutAt.value_or(0) > node.world().gossip.holdMs * millisecond + cutOffTolerance)
+    const VirtualTime holdsSince = std::max(state.cutAt, node.timeLeaptAt()).value_or(0);
+    if (horizon.isHeld && now - holdsSince > node.world().gossip.holdMs * millisecond + cutOffTolerance)
         m_writeChecker.violated(node.name() + " holds back expiries for too long");
     if (!horizon.isHeld && horizon.untilUs < node.toSteady(now - cutDetectionTime - cutOffTolerance))
         m_writeChecker.violated(node.name() + " is not cut off, and waits for a majority for too long");

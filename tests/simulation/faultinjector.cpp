@@ -3,6 +3,8 @@
 
 #include "faultinjector.h"
 
+#include "brokenlinks.h"
+
 #include <algorithm>
 #include <set>
 
@@ -110,6 +112,8 @@ void FaultInjector::inject(const ScheduledFault &step)
         return partition();
     case Fault::OneWay:
         return cutOneWay();
+    case Fault::Link:
+        return cutLinks();
     case Fault::Crash:
         return crash(node, second, 20 * second);
     case Fault::Restart:
@@ -220,10 +224,15 @@ void FaultInjector::cutOneWay()
             m_cluster.trace().add(from, [&] { return "no longer reaches n" + QByteArray::number(to); });
         }
     }
-    later(duration, [this] {
-        m_cluster.network().mend();
-        m_cluster.trace().add(TraceLog::noNode, [] { return QByteArray("all links carry both ways again"); });
-    });
+    later(duration, [this] { mendLinks(m_cluster); });
+}
+
+void FaultInjector::cutLinks()
+{
+    if (m_cluster.network().hasCuts())
+        return;
+    breakSomeLinks(m_cluster, m_random);
+    later(m_random.between(second, 25 * second), [this] { mendLinks(m_cluster); });
 }
 
 void FaultInjector::crash(SimulatedNode &node, VirtualTime least, VirtualTime most)

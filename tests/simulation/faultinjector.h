@@ -47,6 +47,7 @@ private:
     void delayAll();
     void partition();
     void cutOneWay();
+    void cutLinks();
     void crash(SimulatedNode &node, VirtualTime least, VirtualTime most);
     void restoreBackup(SimulatedNode &node);
     void removeForLong(SimulatedNode &node);

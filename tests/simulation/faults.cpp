@@ -13,7 +13,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<FaultName, 23> faultNames{{
+const std::array<FaultName, 24> faultNames{{
     {"loss", Fault::Loss},       {"duplicate", Fault::Duplicate}, {"reorder", Fault::Reorder},
     {"delay", Fault::Delay},     {"partition", Fault::Partition}, {"oneway", Fault::OneWay},
     {"crash", Fault::Crash},     {"restart", Fault::Restart},     {"backup", Fault::Backup},
@@ -21,7 +21,7 @@ const std::array<FaultName, 23> faultNames{{
     {"join", Fault::Join},       {"leave", Fault::Leave},         {"wrongclock", Fault::WrongClock},
     {"disk", Fault::Disk},       {"replace", Fault::Replace},     {"blackout", Fault::Blackout},
     {"copy", Fault::Copy},       {"remove", Fault::Remove},       {"turnover", Fault::Turnover},
-    {"tcp", Fault::BlockedTcp},  {"slowdisk", Fault::SlowDisk},
+    {"tcp", Fault::BlockedTcp},  {"slowdisk", Fault::SlowDisk},   {"link", Fault::Link},
 }};
 
 std::optional<Faults> faultsFromText(QByteArrayView text)

@@ -41,6 +41,7 @@ enum class Fault : quint32 {
     Turnover = 1 << 20, ///< As Replace, and within seconds the new node or all nodes go down, or it is replaced again.
     BlockedTcp = 1 << 21, ///< The connections of a node time out for a while, but its datagrams pass.
     SlowDisk = 1 << 22, ///< Each sync of a node takes up to 3 s, for a while.
+    Link = 1 << 23, ///< Some links break for a while, but all nodes stay connected through others.
 };
 Q_DECLARE_FLAGS(Faults, Fault)
 Q_DECLARE_OPERATORS_FOR_FLAGS(Faults)
@@ -49,7 +50,7 @@ struct FaultName {
     QByteArrayView name;
     Fault fault;
 };
-extern const std::array<FaultName, 23> faultNames;
+extern const std::array<FaultName, 24> faultNames;
 
 /// Parses "loss,crash", "all" or "none". Returns nothing if a name is unknown.
 [[nodiscard]] std::optional<Faults> faultsFromText(QByteArrayView text);

@@ -165,7 +165,7 @@ int main(int argc, char *argv[])
         {u"faults"_s,
          u"Which: all, none, swarm (two to four kinds for each seed), or of loss,duplicate,reorder,delay,partition,"
          "oneway,crash,restart,backup,absence,skew,jump,join,leave,wrongclock,disk,replace,blackout,copy,remove,"
-         "turnover,tcp,slowdisk."_s,
+         "turnover,tcp,slowdisk,link."_s,
          u"LIST"_s, u"all"_s},
         {u"mutant"_s, u"Breaks the algorithm on purpose."_s, u"NAME"_s, u"none"_s},
         {u"mixed"_s, u"Mixes old, current and future versions."_s},
@@ -173,6 +173,8 @@ int main(int argc, char *argv[])
         {u"protected"_s, u"Like --rollouts, with a policy that asks for approvals and has a metric."_s},
         {u"sites"_s, u"Like --rollouts, in waves, with sites that are cut off and return."_s},
         {u"reverts"_s, u"Instances fall back from bad changes, and the leader reverts these."_s},
+        {u"links"_s, u"Breaks links under conditional writers, instead of other faults and work."_s},
+        {u"pauses"_s, u"Pauses and resumes machines, instead of other faults and work."_s},
         {u"quick"_s, u"Checks only membership and convergence, without clients."_s},
         {u"voters"_s, u"Declares voters, and changes them during the faults."_s},
         {u"save"_s, u"Saves the faults of --seed. If it fails, leaves out those that the failure does not need."_s,
@@ -211,6 +213,10 @@ int main(int argc, char *argv[])
     scenario.hasRollouts = scenario.hasRollouts || scenario.hasSites || scenario.isProtected;
     if (scenario.isMixed && (scenario.hasRollouts || scenario.hasReverts || scenario.hasVoters)) {
         print("Leave out --mixed: a cluster with old members starts no rollout and declares no voters.\n");
+        return BadUsage;
+    }
+    if ((scenario.hasBrokenLinks || scenario.hasPauses) && (scenario.nodes < 3 || scenario.isMixed)) {
+        print("Use --links and --pauses with at least three nodes, and without --mixed.\n");
         return BadUsage;
     }
     if (scenario.hasSites && scenario.isProtected) {

@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 90> mutantNames{{
+const std::array<MutantName, 95> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -45,6 +45,11 @@ const std::array<MutantName, 90> mutantNames{{
     {"leader-agrees", Mutant::LeaderAgrees},
     {"forget-verdicts", Mutant::ForgetVerdicts},
     {"confirm-without-copy", Mutant::ConfirmWithoutCopy},
+    {"no-detours", Mutant::NoDetours},
+    {"no-witnesses", Mutant::NoWitnesses},
+    {"hide-time", Mutant::HideTime},
+    {"expire-after-jump", Mutant::ExpireAfterJump},
+    {"ready-after-jump", Mutant::ReadyAfterJump},
     {"roll-out-cut-off", Mutant::RollOutCutOff},
     {"abort-by-clock", Mutant::AbortByClock},
     {"try-out-of-turn", Mutant::TryOutOfTurn},

@@ -50,6 +50,11 @@ enum class Mutant : quint8 {
     LeaderAgrees, ///< The leader accepts a conditional write although it has a later version.
     ForgetVerdicts, ///< The leader decides a repeated call again.
     ConfirmWithoutCopy, ///< A member confirms a copy that it has not stored.
+    NoDetours, ///< Calls only take the direct link.
+    NoWitnesses, ///< A node does not ask others about a suspect.
+    HideTime, ///< The confirmation of a copy does not say what time it is.
+    ExpireAfterJump, ///< Expires hosts before it has caught up after a jump of the time.
+    ReadyAfterJump, ///< Stays ready after a jump of the time.
     RollOutCutOff, ///< A leader without a majority moves rollouts on, and reverts.
     AbortByClock, ///< The abort of a rollout has the time of its request, not a rank.
     TryOutOfTurn, ///< All instances of a step take the candidate together.
@@ -110,7 +115,7 @@ struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 90> mutantNames;
+extern const std::array<MutantName, 95> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

@@ -23,6 +23,7 @@ constexpr int patchesInARow = 4;
 constexpr VirtualTime patchResponseLimit = 15 * second; // Each member that has failed may hold a turn for a second.
 constexpr VirtualTime firstElectionTime = 10 * second;
 constexpr VirtualTime shortestMemory = 30 * second; // Later, a node may have dropped the tombstone of a winner.
+constexpr NodeId wholeCluster{2}; // Authors are odd.
 
 ResourcePath patchedPath()
 {
@@ -36,10 +37,11 @@ QByteArray memberOfPatcher(size_t patcher)
 
 } // namespace
 
-RacingClients::RacingClients(Cluster &cluster, bool isHealthy)
+RacingClients::RacingClients(Cluster &cluster, bool isHealthy, double pace)
     : m_cluster(cluster)
     , m_random(cluster.random().split())
     , m_isHealthy(isHealthy)
+    , m_pace(pace)
 {
     cluster.world().racerStored
         = [this](const SimulatedNode &node, const Record &record, bool isSynced) { stored(node, record, isSynced); };
@@ -70,7 +72,8 @@ void RacingClients::race()
                                        [=, this] { write(path, m_random.chance(0.8) ? condition : Precondition()); });
         }
     }
-    m_cluster.timeline().after(static_cast<VirtualTime>(m_random.exponential(meanRacePause)), [this] { race(); });
+    m_cluster.timeline().after(static_cast<VirtualTime>(m_random.exponential(meanRacePause / m_pace)),
+                               [this] { race(); });
 }
 
 SimulatedNode *RacingClients::anyWritable()
@@ -85,7 +88,7 @@ void RacingClients::beginPatches()
 {
     if (!m_isRunning)
         return;
-    m_cluster.timeline().after(static_cast<VirtualTime>(m_random.exponential(meanPatchPause)),
+    m_cluster.timeline().after(static_cast<VirtualTime>(m_random.exponential(meanPatchPause / m_pace)),
                                [this] { beginPatches(); });
     SimulatedNode *node = anyWritable();
     if (!node || (m_isHealthy && m_patchersAtWork > 0))
@@ -215,6 +218,8 @@ void RacingClients::finished(const SimulatedNode &node, const QByteArray &client
     checkCopies(node, client, outcome);
     if (write.isConditional)
         checkOnlyOne(node.author(), client, outcome);
+    if (write.isConditional && m_isHealthy && write.begun > firstElectionTime)
+        checkOnlyOne(wholeCluster, client, outcome);
     if (outcome.decidedBy == DecidedBy::Leader)
         checkOnlyOne(write.firstStoredBy, client, outcome);
 }

@@ -20,15 +20,16 @@ namespace nesoi::simulation
 ///  - At its response, a write is on as many disks as the response says. So it survives the loss of all but one.
 ///  - If it has asked for a majority, these are the disks of most voters.
 ///  - Each write gets a response within five seconds, unless a disk is slow.
-///  - Without faults, the leader decides each condition.
+///  - Without faults, the leader decides each condition, and only one write replaces a version.
 ///
 /// Others patch one application as fast as they can, each a member of its own. Without faults, each patch succeeds and
 /// keeps all patches that were acknowledged before it began.
 class RacingClients
 {
 public:
-    /// isHealthy: there are no faults and no old members.
-    RacingClients(Cluster &cluster, bool isHealthy);
+    /// isHealthy: there are no faults and no old members, except for broken links with a way around them.
+    /// pace: how much more often than usual the clients write.
+    RacingClients(Cluster &cluster, bool isHealthy, double pace = 1);
 
     void start();
     void stop() { m_isRunning = false; }
@@ -68,6 +69,7 @@ private:
     Cluster &m_cluster;
     Random m_random;
     const bool m_isHealthy;
+    const double m_pace;
     bool m_isRunning = false;
     Counts m_patched{}; ///< As acknowledged.
     int m_patchersAtWork = 0; ///< Right only without faults.

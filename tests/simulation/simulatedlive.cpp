@@ -119,6 +119,7 @@ ExpiryHorizon SimulatedLive::horizon() const
     if (mutant == (m_node.gossip().isCutOff() ? Mutant::ReapCutOff : Mutant::ReapAtHealing))
         horizon.reapUntilUs = ExpiryHorizon().reapUntilUs;
     const bool isIgnored = (mutant == Mutant::ExpireCutOff && m_node.gossip().isCutOff())
+        || (mutant == Mutant::ExpireAfterJump && horizon.untilUs == ExpiryHorizon::never)
         || (mutant == Mutant::ExpireUnconfirmed && !horizon.isHeld)
         || (mutant == Mutant::ExpireAtHealing && horizon.isHeld && !m_node.gossip().isCutOff());
     return isIgnored ? ExpiryHorizon{.reapUntilUs = horizon.reapUntilUs} : horizon;

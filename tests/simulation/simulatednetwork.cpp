@@ -102,7 +102,7 @@ void SimulatedNetwork::request(int from, int to, std::function<qint64()> respond
             ended(hasSucceeded);
     };
     m_timeline.after(requestTimeout, [end] { end(false); });
-    if (!hasTcp(from) || !hasTcp(to))
+    if (!hasTcp(from) || !hasTcp(to) || (m_cut.contains({from, to}) && m_cut.contains({to, from})))
         return;
     m_timeline.after(delay(), [this, from, to, end, respond = std::move(respond)] {
         if (!isConnected(from, to)) {

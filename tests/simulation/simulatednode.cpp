@@ -10,6 +10,7 @@
 #include <QByteArrayList>
 
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 #include <limits>
 
@@ -31,6 +32,12 @@ QByteArray withLiveEntry(const QByteArray &datagram, NodeId member, quint64 clus
         return datagram;
     const auto entry = std::ranges::find(message->entries, member, &DigestEntry::id);
     return entry != message->entries.end() && std::exchange(entry->down, false) ? encode(*message, cluster) : datagram;
+}
+
+bool asksAboutSuspects(const QByteArray &datagram, quint64 cluster)
+{
+    const auto message = decode(datagram, cluster);
+    return message && message->header.kind == MessageKind::Syn && !message->range && !message->entries.empty();
 }
 
 void noteDeparture(World &world, const SimulatedNode &witness, NodeId id)
@@ -85,6 +92,7 @@ void SimulatedNode::start()
         m_level = currentLevel;
     ++m_life;
     m_startedAt = m_world.timeline.now();
+    m_steadyAtStart = steadyMicroseconds();
     m_healthySince = std::max(m_healthySince, m_startedAt);
     m_file.push_back({.generation = ++m_generation});
     if (m_level == oldLevel && !std::exchange(m_hasData, true)) // It serves whatever it has.
@@ -105,7 +113,8 @@ void SimulatedNode::start()
                                              m_roster.expiredUntil(notedTime()));
     m_writes = std::make_unique<SimulatedWrites>(m_world, *this, m_random.next());
     m_live->start();
-    m_world.network.listen(m_number, [this](int from, const QByteArray &datagram) { receive(from, datagram); });
+    m_world.network.listen(m_number,
+                           whileAlive([this](int from, const QByteArray &datagram) { receive(from, datagram); }));
     m_world.timeline.after(m_random.between(0, m_world.gossip.intervalMs * millisecond),
                            whileAlive([this] { tick(); }));
     m_world.timeline.after(m_random.between(0, second), whileAlive([this] { maintain(); }));
@@ -219,6 +228,24 @@ void SimulatedNode::stop()
     m_owed.clear();
     m_isCommitting = false;
     m_isLeaving = false;
+}
+
+void SimulatedNode::pause()
+{
+    trace([] { return QByteArray("is paused"); });
+    m_pausedAt = m_world.timeline.now();
+    m_world.network.blockTcp(m_number);
+}
+
+void SimulatedNode::resume()
+{
+    trace([] { return QByteArray("is resumed"); });
+    const VirtualTime pause = m_world.timeline.now() - std::exchange(m_pausedAt, std::nullopt).value();
+    m_steadyAhead -= pause;
+    m_clockOffset -= pause;
+    m_world.network.unblockTcp(m_number);
+    for (std::function<void()> &event : std::exchange(m_deferred, {}))
+        m_world.timeline.after(0, std::move(event));
 }
 
 // ---- The data file
@@ -610,6 +637,8 @@ void SimulatedNode::receive(int from, const QByteArray &datagram)
         return;
     if (m_world.mutant == Mutant::NeedAllLinks && !m_world.network.reaches(m_number, 0))
         return;
+    if (m_world.mutant == Mutant::NoWitnesses && asksAboutSuspects(datagram, clusterHash(m_world.gossip.cluster)))
+        return;
     m_world.deaths.cutOffs().received(*this, datagram);
     m_electorate.received(datagram);
     const quint64 malformed = m_gossip->statistics().refusedMalformed;
@@ -629,9 +658,11 @@ void SimulatedNode::tick()
     m_writes->forgetRoster();
     if (claimsMajority())
         m_electorate.age(tickInterval(), m_world.gossip.forgetAfterMs * millisecond);
-    m_world.deaths.cutOffs().ticked(*this);
     const qint64 offset = m_world.mutant == Mutant::OwnClock ? 0 : m_gossip->clusterOffsetUs();
-    m_clusterAhead = wallMicroseconds() - steadyMicroseconds() + offset;
+    const qint64 before = std::exchange(m_clusterAhead, wallMicroseconds() - steadyMicroseconds() + offset);
+    if (std::abs(m_clusterAhead - before) > second / 2)
+        m_timeLeaptAt = m_world.timeline.now();
+    m_world.deaths.cutOffs().ticked(*this);
     flush();
     if (m_gossip->takeIdConflict())
         changeId();
@@ -790,6 +821,11 @@ void SimulatedNode::advanceHorizon()
 
 // ---- What is known
 
+bool SimulatedNode::claimsReadiness() const
+{
+    return m_gossip->isReady() || (m_world.mutant == Mutant::ReadyAfterJump && m_timeLeaptAt);
+}
+
 VoterLists SimulatedNode::voterLists() const
 {
     VoterLists lists;
@@ -831,7 +867,7 @@ const Checkpoints &SimulatedNode::checkpoints() const
 
 VirtualTime SimulatedNode::upSince() const
 {
-    const MonotonicMs since = std::min(m_gossip->upSince(), toSteady(m_startedAt) / millisecond);
+    const MonotonicMs since = std::min(m_gossip->upSince(), m_steadyAtStart / millisecond);
     return since * millisecond - toSteady(0);
 }
 

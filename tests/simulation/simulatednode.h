@@ -107,6 +107,11 @@ public:
     /// web-hooks, leaves the cluster and stops.
     void leave(const std::function<void()> &left);
 
+    /// Stops the machine and its clocks. Its events and the datagrams for it wait.
+    void pause();
+    /// Lets the machine continue. Its wall clock is behind by the pause.
+    void resume();
+
     /// A client's PUT (a body) or DELETE (none).
     void write(const ResourcePath &path, const std::optional<QByteArray> &body);
     /// A heartbeat of `nesoi run`: a keep-alive if possible, otherwise a PUT. state: must outlive the node.
@@ -116,6 +121,7 @@ public:
     GossipNode::Removal remove(NodeId member);
     bool declareVoters(const std::vector<NodeId> &ids, VoterChange change); ///< Returns whether the node accepts it.
     void advanceHorizon();
+    void measureClocks() { m_gossip->measureClocks(); }
     /// Sets how many writes of a future node get a field.
     void setFieldsChance(double chance) { m_fieldsChance = chance; }
     using Done = std::function<void(bool isOnDisk)>;
@@ -140,6 +146,7 @@ public:
     [[nodiscard]] bool hasSavedVoters() const { return voters() == m_roster.voters; }
     /// Returns how the node behaves. Checkers compare this with the world, and never take it for the truth.
     [[nodiscard]] bool claimsMajority() const { return !m_gossip->isCutOff(); }
+    [[nodiscard]] bool claimsReadiness() const; ///< The same.
     /// group: includes this node.
     [[nodiscard]] bool mayBeMajority(const NodeIds &group) const { return m_electorate.mayBeMajority(*this, group); }
 
@@ -177,23 +184,30 @@ public:
     [[nodiscard]] VirtualTime clockOffset() const { return m_clockOffset; }
     [[nodiscard]] MonotonicMs monotonicNow() const { return steadyMicroseconds() / 1000; }
     [[nodiscard]] qint64 steadyMicroseconds() const { return toSteady(m_world.timeline.now()); }
-    /// The steady clocks of machines differ.
-    [[nodiscard]] qint64 toSteady(VirtualTime time) const { return time + 1000 * second * (m_number + 1); }
+    /// The steady clocks of machines differ. time: not before the end of the last pause.
+    [[nodiscard]] qint64 toSteady(VirtualTime time) const { return time + m_steadyAhead; }
     [[nodiscard]] qint64 wallMicroseconds() const;
     [[nodiscard]] qint64 clusterMicroseconds() const { return steadyMicroseconds() + m_clusterAhead; }
+    /// Returns when clusterMicroseconds() has last leapt.
+    [[nodiscard]] std::optional<VirtualTime> timeLeaptAt() const { return m_timeLeaptAt; }
 
-    /// Returns a function that does nothing if the node went down meanwhile.
+    /// Returns a function that does nothing if the node went down meanwhile, and that waits while it is paused.
     template <typename Event>
     [[nodiscard]] auto whileAlive(Event event) const
     {
         return [this, life = m_life, event = std::move(event)](const auto &...arguments) mutable {
-            if (isUp() && m_life == life)
+            if (!isUp() || m_life != life)
+                return;
+            if (isPaused())
+                m_deferred.emplace_back([event, arguments...]() mutable { event(arguments...); });
+            else
                 event(arguments...);
         };
     }
 
     [[nodiscard]] bool isUp() const { return m_gossip != nullptr; }
     [[nodiscard]] bool isServing() const { return isUp() && m_gossip->hasData(); } ///< Clients can use it.
+    [[nodiscard]] bool isPaused() const { return m_pausedAt.has_value(); }
     [[nodiscard]] bool isLeaving() const { return m_isLeaving; }
     [[nodiscard]] quint64 life() const { return m_life; } ///< Number of the current start.
     [[nodiscard]] VirtualTime startedAt() const { return m_startedAt; }
@@ -261,6 +275,11 @@ private:
     double m_fieldsChance = 0.5;
     VirtualTime m_clockOffset = 0;
     qint64 m_clusterAhead = 0; ///< The cluster's time minus the steady clock.
+    VirtualTime m_steadyAhead = 1000 * second * (m_number + 1);
+    qint64 m_steadyAtStart = 0;
+    std::optional<VirtualTime> m_timeLeaptAt;
+    std::optional<VirtualTime> m_pausedAt;
+    mutable std::vector<std::function<void()>> m_deferred; ///< The events of a pause.
     quint64 m_life = 0;
     VirtualTime m_startedAt = 0;
     std::set<NodeId> m_ids;

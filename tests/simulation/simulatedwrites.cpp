@@ -34,6 +34,8 @@ WriteEnvironment SimulatedWrites::environment(quint64 firstNumber)
             .mtu = m_world.gossip.mtu,
             .firstNumber = firstNumber,
             .now = [this] { return m_node.monotonicNow(); },
+            .clusterTime = [this] { return m_node.clusterMicroseconds(); },
+            .measureClocks = [this] { m_node.measureClocks(); },
             .roster = [this]() -> const WriteRoster & { return roster(); },
             .addToBatch
             = [this](Batch::Job job, WriteEnvironment::Done done) { m_node.submit(std::move(job), std::move(done)); },
@@ -64,6 +66,8 @@ const WriteRoster &SimulatedWrites::roster()
                                     .isCutOff = gossip.isCutOff(),
                                     .isReady = gossip.isReady(),
                                     .voters = gossip.voters()});
+        if (m_world.mutant == Mutant::NoDetours)
+            m_roster->relays.clear();
     }
     return *m_roster;
 }
@@ -91,7 +95,7 @@ void SimulatedWrites::flush()
 {
     if (m_coordinator.needsTick() && !std::exchange(m_isTicking, true))
         m_world.timeline.after(writeTickInterval, m_node.whileAlive([this] { tick(); }));
-    const WriteCoordinator::Outgoing outgoing = m_coordinator.takeOutgoing();
+    const OutgoingWrites outgoing = m_coordinator.takeOutgoing();
     for (const OutgoingDatagram &datagram : outgoing.datagrams)
         m_node.send({datagram.to, mutateAnswers(datagram.bytes)});
     for (const OutgoingWriteRequest &each : outgoing.requests)
@@ -104,9 +108,9 @@ void SimulatedWrites::request(const OutgoingWriteRequest &outgoing)
     const int self = m_node.number();
     const int peer = SimulatedNetwork::nodeAt(outgoing.to);
     const std::function<void(QByteArray)> end = m_node.whileAlive(
-        [this, number = outgoing.number, isOver = std::make_shared<bool>(false)](const QByteArray &response) {
+        [this, ended = outgoing.ended, isOver = std::make_shared<bool>(false)](const QByteArray &response) {
             if (!std::exchange(*isOver, true))
-                m_coordinator.receiveResponse(number, response);
+                ended(response);
             flush();
         });
     const auto sendBack = [=, &world = m_world](const std::optional<QByteArray> &response) {
@@ -115,7 +119,9 @@ void SimulatedWrites::request(const OutgoingWriteRequest &outgoing)
             [=](bool hasSucceeded) { end(hasSucceeded ? *response : QByteArray()); });
     };
     const auto respond = [=, bytes = outgoing.bytes, &world = m_world] {
-        world.nodeAt(peer)->writes().m_coordinator.respond(bytes, sendBack);
+        SimulatedWrites &writes = world.nodeAt(peer)->writes();
+        writes.m_coordinator.respond(bytes, sendBack);
+        writes.flush();
         return bytes.size();
     };
     m_world.network.request(self, peer, respond, [end](bool hasSucceeded) {
@@ -148,12 +154,17 @@ QByteArray SimulatedWrites::mutateCalls(const QByteArray &bytes)
 
 QByteArray SimulatedWrites::mutateAnswers(const QByteArray &bytes) const
 {
-    std::optional<WriteMessage> message = m_trueNumbers.empty() ? std::nullopt : decodeWriteMessage(bytes, m_cluster);
+    const bool hidesTime = m_world.mutant == Mutant::HideTime;
+    std::optional<WriteMessage> message
+        = m_trueNumbers.empty() && !hidesTime ? std::nullopt : decodeWriteMessage(bytes, m_cluster);
     if (!message || message->answers.empty())
         return bytes;
     QByteArray mutated = headOfAnswers(m_cluster);
     for (WriteAnswer &answer : message->answers) {
-        answer.number = m_trueNumbers.at(answer.number);
+        if (hidesTime)
+            answer.clusterTimeUs = 0;
+        else
+            answer.number = m_trueNumbers.at(answer.number);
         mutated += encode(answer);
     }
     return mutated;

@@ -3,6 +3,7 @@
 
 #include "simulation.h"
 
+#include "brokenlinks.h"
 #include "clockchecker.h"
 #include "cluster.h"
 #include "faultinjector.h"
@@ -11,6 +12,7 @@
 #include "linkchecker.h"
 #include "liveclients.h"
 #include "majoritychecker.h"
+#include "pausedmachines.h"
 #include "protectedrollouts.h"
 #include "racingclients.h"
 #include "simulatedreverts.h"
@@ -444,9 +446,26 @@ Verdict runRollouts(const Scenario &scenario, const TraceLog::Listener &trace)
             .injected = faults.injected()};
 }
 
+/// Runs a workload that brings its own faults, one after the other. In the end, all nodes must agree.
+template <typename Episodes>
+Verdict runEpisodes(const Scenario &scenario, const TraceLog::Listener &trace)
+{
+    Cluster cluster(settingsOf(scenario, trace));
+    std::optional<VoterOperator> voters;
+    if (scenario.hasVoters)
+        voters.emplace(cluster);
+    cluster.runFor(healingTime);
+    Episodes episodes(cluster);
+    while (!cluster.writeChecker().violation() && cluster.timeline().now() < scenario.minutes * minute)
+        episodes.runOne();
+    episodes.stop();
+    runUntilSettled(cluster, 3, [&] { return cluster.difference(); });
+    return {.violation = cluster.writeChecker().violation(), .writes = cluster.writeChecker().acknowledgedCount()};
+}
+
 } // namespace
 
-const std::array<ScenarioSwitch, 7> scenarioSwitches{{
+const std::array<ScenarioSwitch, 9> scenarioSwitches{{
     {"mixed", &Scenario::isMixed},
     {"rollouts", &Scenario::hasRollouts},
     {"protected", &Scenario::isProtected},
@@ -454,10 +473,16 @@ const std::array<ScenarioSwitch, 7> scenarioSwitches{{
     {"reverts", &Scenario::hasReverts},
     {"quick", &Scenario::isQuick},
     {"voters", &Scenario::hasVoters},
+    {"links", &Scenario::hasBrokenLinks},
+    {"pauses", &Scenario::hasPauses},
 }};
 
 Verdict run(const Scenario &scenario, const TraceLog::Listener &trace)
 {
+    if (scenario.hasBrokenLinks)
+        return runEpisodes<BrokenLinks>(scenario, trace);
+    if (scenario.hasPauses)
+        return runEpisodes<PausedMachines>(scenario, trace);
     if (scenario.hasReverts)
         return runReverts(scenario, trace);
     return scenario.hasRollouts ? runRollouts(scenario, trace) : Run(scenario, trace).toTheEnd();

@@ -31,6 +31,8 @@ struct Scenario {
     bool hasReverts = false; ///< Instead of all that, instances fall back, and the leader reverts.
     bool isQuick = false; ///< There are no clients, only one write at each node before the faults end.
     bool hasVoters = false; ///< An operator declares voters, and changes them during the faults.
+    bool hasBrokenLinks = false; ///< Instead of other faults and work, links break while clients race.
+    bool hasPauses = false; ///< Instead of other faults and work, machines are paused and resumed.
     std::optional<Schedule> schedule{}; ///< Replaces the random choice of faults.
 };
 
@@ -39,7 +41,7 @@ struct ScenarioSwitch {
     QByteArrayView name;
     bool Scenario::*isOn;
 };
-extern const std::array<ScenarioSwitch, 7> scenarioSwitches;
+extern const std::array<ScenarioSwitch, 9> scenarioSwitches;
 
 struct Verdict {
     std::optional<QByteArray> violation{}; ///< The first violated guarantee.

@@ -53,7 +53,7 @@ private Q_SLOTS:
         add(Mutant::RevertUnchecked, "none", "to an invalid version", 35);
         add(Mutant::RevertOne, "none", "without the other application", 4);
         add(Mutant::RevertDuringChange, "none", "while a change is under way", 44);
-        add(Mutant::RevertByClock, "partition", "over the later write", 196);
+        add(Mutant::RevertByClock, "partition", "over the later write", 17);
         add(Mutant::ForgetRevert, "none", "after a revert", 21);
         add(Mutant::NeverRevert, "none", "is not reverted", 43);
     }

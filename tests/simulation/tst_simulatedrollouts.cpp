@@ -158,7 +158,7 @@ private Q_SLOTS:
         add(Mutant::NoSubstitute, "none", "without an instance that has baked", 3);
         add(Mutant::MuteStop, "none", "is good, and fails");
         add(Mutant::MuteFailure, "none", "a wrong cause", 3);
-        add(Mutant::FailureAsStop, "none", "step 1 with more failures", 14);
+        add(Mutant::FailureAsStop, "none", "step 1 with more failures", 32);
         add(Mutant::CrashAsStop, "none", "is crashed, but stopped", 5);
         add(Mutant::ForgetRefusal, "none", "starts again", 6);
         add(Mutant::TolerateMore, "none", "more failures than it tolerates", 2);

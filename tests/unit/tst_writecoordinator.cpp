@@ -11,6 +11,7 @@
 #include <limits>
 #include <memory>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -67,6 +68,8 @@ struct Node {
                        .mtu = 1400,
                        .firstNumber = quint64(number) << 32,
                        .now = [this] { return now; },
+                       .clusterTime = [this] { return time(); },
+                       .measureClocks = [this] { ++measurements; },
                        .roster = [this]() -> const WriteRoster & { return roster; },
                        .addToBatch
                        = [this](Batch::Job job,
@@ -86,7 +89,7 @@ struct Node {
         while (!jobs.empty()) {
             Batch batch({.store = store,
                          .clock = hybridClock,
-                         .now = someTime + now * 1000,
+                         .now = time(),
                          .author = roster.self.id,
                          .maxStorage = std::numeric_limits<qint64>::max(),
                          .owed = owed});
@@ -113,6 +116,7 @@ struct Node {
         coordinator.write(std::move(request), [outcome](WriteOutcome &&result) { *outcome = std::move(result); });
         return outcome;
     }
+    [[nodiscard]] qint64 time() const { return someTime + (now - lag) * 1000; }
     [[nodiscard]] QByteArray tag() const { return entityTag(*store.find(shop())); }
     [[nodiscard]] bool has(const QByteArray &config) const
     {
@@ -132,6 +136,8 @@ struct Node {
     bool isDiskFull = false;
     bool isDeaf = false;
     bool isMute = false;
+    MonotonicMs lag = 0; ///< Of its time.
+    int measurements = 0;
 };
 
 /// Three nodes without gossip, which all have /app/shop. The first one leads.
@@ -141,6 +147,7 @@ struct Trio {
         for (quint16 number = 0; number < 3; ++number) {
             WriteRoster &roster = nodes.emplace_back(number, now).roster;
             roster.peers = {peerOf((number + 1) % 3), peerOf((number + 2) % 3)};
+            roster.relays = roster.peers;
             if (number == 0)
                 roster.decidesHere = DecidedBy::Leader;
             else
@@ -164,17 +171,22 @@ struct Trio {
 
     void deliver(Node &node)
     {
-        const WriteCoordinator::Outgoing outgoing = node.coordinator.takeOutgoing();
+        const OutgoingWrites outgoing = node.coordinator.takeOutgoing();
         for (const OutgoingDatagram &datagram : outgoing.datagrams) {
             QVERIFY(datagram.bytes.size() <= 1400);
-            if (Node &to = nodes[datagram.to.port]; !node.isMute && !to.isDeaf)
+            ++datagrams;
+            const Link link = std::minmax(node.roster.self.address.port, datagram.to.port);
+            if (Node &to = nodes[datagram.to.port]; !node.isMute && !to.isDeaf && !withoutUdp.contains(link))
                 to.coordinator.receive(node.roster.self.address, datagram.bytes);
         }
         for (const OutgoingWriteRequest &request : outgoing.requests) {
             ++requests;
-            nodes[request.to.port].coordinator.respond(request.bytes, [&node, request](const auto &response) {
-                node.coordinator.receiveResponse(request.number, response.value());
-            });
+            const Link link = std::minmax(node.roster.self.address.port, request.to.port);
+            if (refusingTcp.contains(link))
+                request.ended({});
+            else if (!withoutTcp.contains(link))
+                nodes[request.to.port].coordinator.respond(
+                    request.bytes, [request](const auto &response) { request.ended(response.value()); });
         }
     }
 
@@ -182,6 +194,11 @@ struct Trio {
     std::deque<Node> nodes;
     QByteArray first; ///< The tag that all have at first.
     int requests = 0; ///< Over TCP.
+    int datagrams = 0;
+    using Link = std::pair<int, int>; ///< The lower number comes first.
+    std::set<Link> withoutUdp;
+    std::set<Link> withoutTcp; ///< Requests hang.
+    std::set<Link> refusingTcp;
 };
 
 /// Returns the status and who has decided, such as "412 leader".
@@ -560,6 +577,111 @@ private Q_SLOTS:
         trio.run(300);
         QCOMPARE(resultOf(outcome), "200");
         QCOMPARE((*outcome)->copies, 3);
+    }
+
+    void callsGoAroundABrokenLink_data()
+    {
+        QTest::addColumn<int>("size");
+        for (const int size : {1, 1200, 1230, 1260, 1290, 5000}) // Some fit into a datagram only without a route.
+            QTest::addRow("%d bytes", size) << size;
+    }
+    void callsGoAroundABrokenLink()
+    {
+        QFETCH(const int, size);
+        Trio trio;
+        trio.withoutUdp = trio.withoutTcp = {{0, 2}};
+        const auto won = trio.nodes[2].write(put(QByteArray(size, 'a'), trio.first, 3));
+        trio.run(100);
+        QCOMPARE(resultOf(won), "200 leader");
+        trio.nodes[0].write(put(QByteArray(size, 'b')));
+        const auto lost = trio.nodes[2].write(put("c", trio.nodes[2].tag()));
+        trio.run(20);
+        QCOMPARE(resultOf(lost), "412 leader");
+        QVERIFY(trio.nodes[2].has(QByteArray(size, 'b')));
+    }
+
+    void largeCallsGoAroundALinkWithoutTcp()
+    {
+        for (const auto links : {&Trio::withoutTcp, &Trio::refusingTcp}) {
+            Trio trio;
+            trio.*links = {{0, 2}};
+            const auto outcome = trio.nodes[2].write(put(QByteArray(5000, 'a'), trio.first));
+            trio.run(400);
+            QCOMPARE(resultOf(outcome), "200 leader");
+        }
+    }
+
+    void aDetourEndsWithItsReasonAndCostsNothingAfterwards()
+    {
+        Trio trio;
+        trio.withoutUdp = {{0, 2}};
+        trio.nodes[2].write(patch("a"));
+        trio.run(100);
+        trio.withoutUdp.clear();
+        trio.datagrams = 0;
+        trio.run(2000);
+        QCOMPARE(trio.datagrams, 0);
+        trio.nodes[2].write(patch("b"));
+        trio.run(100);
+        trio.datagrams = 0;
+        const auto outcome = trio.nodes[2].write(patch("c"));
+        trio.run(100);
+        QCOMPARE(resultOf(outcome), "200 leader");
+        QCOMPARE(trio.datagrams, 2);
+    }
+
+    void anOldMemberIsNoDetour()
+    {
+        Trio trio;
+        trio.withoutUdp = {{0, 2}};
+        trio.nodes[2].roster.relays = {peerOf(0)};
+        const auto outcome = trio.nodes[2].write(put("a", trio.first));
+        trio.run(1010);
+        QCOMPARE(resultOf(outcome), "200 node");
+    }
+
+    void copiesDoNotCountAfterAJumpOfTheTime()
+    {
+        Trio trio;
+        trio.now += 20'000;
+        trio.nodes[1].lag = 20'000;
+        const auto outcome = trio.nodes[1].write(put("a", {}, 2));
+        trio.run(100);
+        QCOMPARE(resultOf(outcome), "waits");
+        QVERIFY(trio.nodes[1].measurements > 0);
+        trio.nodes[1].lag = 0;
+        const auto repeated = trio.nodes[1].write(put("a", {}, 2));
+        trio.run();
+        QCOMPARE(resultOf(outcome), "500");
+        QVERIFY((*outcome)->problem->detail.contains("repeat the write"));
+        QCOMPARE(resultOf(repeated), "200");
+    }
+
+    void aWrongTimeOfAnotherMemberOnlyDelaysCopies()
+    {
+        Trio trio;
+        trio.nodes[2].lag = -20'000;
+        const auto outcome = trio.nodes[1].write(put("a", {}, 3));
+        trio.run(1010);
+        QCOMPARE(resultOf(outcome), "200");
+    }
+
+    void aDamagedDetourIsRefused()
+    {
+        const auto isValid = [](const NodeRoute &route, size_t wantedRelays = 1) {
+            const DetourMessage seek{.kind = DetourMessage::Kind::Seek, .route = route, .wantedRelays = wantedRelays};
+            return decodeDetourMessage(encode(seek, cluster), cluster).has_value();
+        };
+        QVERIFY(isValid({{1}, {2}, {3}, {4}, {5}}));
+        QVERIFY(!isValid({{1}, {2}, {3}, {4}, {5}, {6}}));
+        QVERIFY(!isValid({NodeId{1}}));
+        QVERIFY(!isValid({{1}, {2}, {1}}));
+        QVERIFY(!isValid({{1}, {2}, {3}}, 4));
+        const QByteArray whole = encode(DetourMessage{.route = {{1}, {2}, {3}}}, cluster);
+        QVERIFY(!decodeDetourMessage(whole, cluster + 1));
+        QVERIFY(!decodeWriteMessage(whole, cluster));
+        for (qsizetype size = 0; size < whole.size(); ++size)
+            QVERIFY(!decodeDetourMessage(whole.first(size), cluster));
     }
 
     void copiesAreParsedStrictly()

@@ -8,8 +8,10 @@ import json
 import os
 import shutil
 import signal
+import ssl
 import subprocess
 from collections.abc import Mapping
+from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -31,9 +33,10 @@ class Answer:
 class Client:
     """Keeps a connection open; for one thread."""
 
-    def __init__(self, host: Host, address: str, token: str | None = None):
+    def __init__(self, host: Host, address: str, token: str | None = None, tls: ssl.SSLContext | None = None):
         self._host = host
-        self._connection = http.client.HTTPConnection(address, PORT, timeout=PATIENCE)
+        self._connection = http.client.HTTPSConnection(address, PORT, timeout=PATIENCE, context=tls) if tls \
+            else http.client.HTTPConnection(address, PORT, timeout=PATIENCE)
         self._fields = {"Authorization": f"Bearer {token}"} if token else {}
 
     def ask(self, method: str, path: str, document: dict | bytes | None = None,
@@ -63,6 +66,7 @@ class Node:
         self.data_file = folder / f"{host.address}.db"
         self.process: subprocess.Popen | None = None
         self.token: str | None = None  # The administrator's, if the node has a cluster key.
+        self._tls: ssl.SSLContext | None = None
         self.program = program
         self.seeds = seeds
         self.hosts_file: Path | None = None  # Replaces /etc/hosts for this node.
@@ -94,6 +98,8 @@ class Node:
         keys = (environment or {}).get("NESOI_CLUSTER_KEY_FILE")
         self.token = subprocess.run([self.program, "--cluster-key-file", keys, "--admin-token"], check=True, text=True,
                                     stdout=subprocess.PIPE).stdout.strip() if keys else None
+        certificate = (environment or {}).get("NESOI_TLS_CERT")
+        self._tls = ssl.create_default_context(cafile=certificate) if certificate else None
         # In a session of its own, so that Ctrl+C only reaches the test.
         with self._log.open("ab") as log:
             self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=inherited,
@@ -143,11 +149,12 @@ class Node:
             file.unlink()
 
     def client(self) -> Client:
-        return Client(self.host, LOOPBACK, self.token)
+        return Client(self.host, LOOPBACK, self.token, self._tls)
 
     def ask(self, method: str, path: str, document: dict | bytes | None = None,
             fields: Mapping[str, str] | None = None) -> Answer:
-        return ask_from(self.host, LOOPBACK, method, path, document, self.token, fields)
+        with closing(self.client()) as client:
+            return client.ask(method, path, document, fields)
 
     def get(self, path: str) -> bytes:
         """The body of a 200, or None if nothing is there."""
