@@ -41,7 +41,7 @@ Result<RolloutRecord, int> stopChange(Nodes &nodes, const ChangeInProgress &chan
     HttpRequest request = commandRequest(
         "POST", withCopies(follower.application() + "/rollout/abort?version=" + percentEncoded(version), nodes));
     request.needsCurrentData = true;
-    const HttpResponse response = follower.writeSender().send(std::move(request));
+    const WriteOutcome response = follower.writeSender().send(std::move(request));
     // It may have failed by itself in the meantime.
     std::optional<RolloutRecord> state
         = RolloutRecord::parse(response.status == 409 ? follower.fetch().body : response.body);

@@ -128,7 +128,7 @@ int ApplicationCopier::write()
 {
     std::string schemaTag;
     if (m_documents.contains(m_schemaPath)) {
-        const HttpResponse response = create(m_schemaPath);
+        const WriteOutcome response = create(m_schemaPath);
         if (response.status != 201)
             return reportRefusal(response, m_common.printsJson, "The application was not copied.");
         schemaTag = response.etag;

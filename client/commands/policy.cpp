@@ -133,7 +133,7 @@ int setPresetPolicies(CommonOptions &common, PolicyArguments arguments)
 int deletePolicy(CommonOptions &common, const std::string &path)
 {
     EventLoop loop;
-    const HttpResponse response
+    const WriteOutcome response
         = WriteSender(loop, common.nodes).send(commandRequest("DELETE", withCopies(path, common.nodes)));
     if (response.status / 100 != 2)
         return reportRefusal(response, common.printsJson);

@@ -67,7 +67,7 @@ int destroySecretVersion(CommonOptions &common, const SecretArguments &arguments
         = "/secrets/" + arguments.name + '/' + arguments.version + (arguments.isForced ? "?force=true" : "");
     WriteSender sender(common.nodes,
                        [&common](const HttpRequest &request) { return sendToNodeWithSecret(common.nodes, request); });
-    const HttpResponse response = sender.send(commandRequest("DELETE", withCopies(path, common.nodes)));
+    const WriteOutcome response = sender.send(commandRequest("DELETE", withCopies(path, common.nodes)));
     if (response.status / 100 != 2)
         return reportRefusal(response, common.printsJson);
     logWarnings(response.warnings);

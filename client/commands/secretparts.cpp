@@ -125,7 +125,7 @@ Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::
     HttpRequest request = commandRequest("PUT", withCopies("/secrets/" + name, common.nodes), *std::move(value));
     request.contentType = "text/plain; charset=utf-8";
     EventLoop loop;
-    const HttpResponse response = WriteSender(loop, common.nodes).send(std::move(request));
+    const WriteOutcome response = WriteSender(loop, common.nodes).send(std::move(request));
     const std::string listing = "To see the versions: nesoi secret list " + name;
     if (response.status / 100 != 2)
         return reportRefusal(response, common.printsJson, hasProblemType(response, "too-few-copies") ? listing : "");

@@ -180,7 +180,7 @@ int rotateToken(CommonOptions &common, const std::string &name, int overlap)
     HttpRequest request = commandRequest("POST", withCopies("/tokens/" + name + "/rotate", common.nodes),
                                          printCompact(jsonObject({{"overlap", jsonNumber(overlap)}})));
     EventLoop loop;
-    const HttpResponse response = WriteSender(loop, common.nodes).send(std::move(request));
+    const WriteOutcome response = WriteSender(loop, common.nodes).send(std::move(request));
     logWarnings(response.warnings);
     // Compat(0.2.0): These nodes cannot rotate tokens.
     if (isUnknownRoute(response) || response.status == 405)

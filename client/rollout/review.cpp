@@ -48,7 +48,7 @@ void warnApprover(Nodes &nodes, const std::string &path, const ProposalRecord &p
 }
 
 /// verdict: "approve" or "reject".
-HttpResponse sendReview(RolloutFollower &follower, const std::string &verdict, const ProposalRecord &proposal)
+WriteOutcome sendReview(RolloutFollower &follower, const std::string &verdict, const ProposalRecord &proposal)
 {
     const std::string path = follower.application() + "/rollout/" + verdict + "?proposal=" + proposal.id;
     return follower.writeSender().send(commandRequest("POST", withCopies(path, follower.nodes())));
@@ -93,7 +93,7 @@ int approveProposal(Nodes &nodes, const std::string &application, const ReviewOp
         return logError("Nothing is approved. To reject the change: nesoi reject " + path + " --reason TEXT");
 
     RolloutFollower follower(nodes, application, options.printsJson); // Not earlier: Ctrl+C must end the question.
-    const HttpResponse response = sendReview(follower, "approve", *shown);
+    const WriteOutcome response = sendReview(follower, "approve", *shown);
     if (response.status != 200)
         return follower.reportRefusal(response);
     const std::string client = stringMember(parseResponse(response.body), "client");
@@ -126,7 +126,7 @@ std::optional<int> withdrawProposal(RolloutFollower &follower, const ProposalRec
 {
     using enum ProposalState;
     const std::string &path = follower.application();
-    const HttpResponse response = sendReview(follower, "reject", proposal);
+    const WriteOutcome response = sendReview(follower, "reject", proposal);
     if (response.status != 200 && !hasProblemType(response, "proposal-ended"))
         return follower.reportRefusal(response);
     ProposalFollower rejected(follower, proposal);

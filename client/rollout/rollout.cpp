@@ -79,11 +79,11 @@ std::optional<int> abortProposal(RolloutFollower &follower, RolloutEnd end)
 
 /// Aborts or promotes the rollout, and returns the response with its record. The request names the running rollout, so
 /// that a repetition does not end the next one.
-HttpResponse requestEnd(RolloutFollower &follower, RolloutEnd end)
+WriteOutcome requestEnd(RolloutFollower &follower, RolloutEnd end)
 {
     const bool promotes = end == RolloutEnd::Promote;
     const std::string path = follower.application() + "/rollout";
-    HttpResponse last = follower.send(comparisonRequest(path));
+    WriteOutcome last{follower.send(comparisonRequest(path))};
     if (last.status == 0)
         return last;
     const std::optional<RolloutRecord> state = RolloutRecord::parse(last.body);
@@ -94,7 +94,7 @@ HttpResponse requestEnd(RolloutFollower &follower, RolloutEnd end)
     if (end == RolloutEnd::AbortNow)
         request.url = withParameter(request.url, "now=true");
     request.needsCurrentData = true; // A stale node may know only an earlier rollout, which has ended.
-    HttpResponse response = follower.writeSender().send(std::move(request));
+    WriteOutcome response = follower.writeSender().send(std::move(request));
     if (!isRunning || response.status != 409)
         return response;
     const std::optional<RolloutRecord> ended = follower.findInHistory(
@@ -179,7 +179,7 @@ int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, con
     RolloutFollower follower(nodes, application, options.printsJson);
     if (const std::optional<int> code = aborts ? abortProposal(follower, end) : std::nullopt)
         return *code;
-    const HttpResponse response = requestEnd(follower, end);
+    const HttpResponse &response = requestEnd(follower, end);
     if (reportNoRollout(response, "/app/" + application, options))
         return Failure;
     const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);

@@ -4,7 +4,6 @@
 #include "commands/common/update.h"
 #include "base/output.h"
 #include "net/copies.h"
-#include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 
@@ -21,13 +20,13 @@ Result<ResourceUpdate, Error> updateResource(Nodes &nodes, const std::string &pa
         const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(path));
         const bool exists = current.status == 200;
         if (!exists && (current.status != 404 || isUnknownRoute(current)))
-            return ResourceUpdate{path, {}, current};
+            return ResourceUpdate{path, {}, {current}};
         const ConfigValue before = exists ? parseResponse(current.body) : ConfigValue();
         const Result<ConfigValue, Error> after = change(before);
         if (!after)
             return after.error();
         HttpRequest request = commandRequest("PUT", withCopies(path, nodes), printCompact(*after));
-        const HttpResponse response
+        const WriteOutcome response
             = WriteSender(loop, nodes)
                   .replace(std::move(request), exists ? current.etag : "", hasValuesOf(path, *after));
         if (response.status != 412 || attempt == maxAttempts)

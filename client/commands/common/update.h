@@ -4,6 +4,7 @@
 #pragma once
 
 #include "commands/common/command.h"
+#include "net/outcome.h"
 
 #include <functional>
 #include <string>
@@ -17,7 +18,7 @@ using DocumentChange = std::function<Result<ConfigValue, Error>(const ConfigValu
 struct ResourceUpdate {
     std::string path;
     ConfigValue before;
-    HttpResponse response; ///< The response to the write, or to a read that has failed
+    WriteOutcome response; ///< The response to the write, or to a read that has failed
 };
 
 /// Reads, changes and writes a resource. Starts again if another write came first. An error is that of `change`.
