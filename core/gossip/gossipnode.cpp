@@ -215,7 +215,8 @@ std::vector<Member> GossipNode::members(MonotonicMs now) const
                                        .holdsUntil = needsFormat3 ? member->holdsUntil : member->holdsFormat2Until,
                                        .startedAtMs = member->details.startedAtMs,
                                        .isLevelKnown = member->isLevelKnown,
-                                       .isDeaf = member->isDeaf});
+                                       .isDeaf = member->isDeaf,
+                                       .respondedAt = member->respondedAt});
         if (const auto running = d->inProgress.find(member->id); running != d->inProgress.end())
             known.partsToCompare = std::max<qsizetype>(1, running->second.comparison.partsLeft());
         if (const auto offset = member->clock.offsetUs())

@@ -42,6 +42,7 @@ struct Member {
     quint64 startedAtMs = 0; ///< Its wall clock at the start of its process; 0: not known.
     bool isLevelKnown = true; ///< False until this node has received details of any of its generations.
     bool isDeaf = false; ///< Its last datagrams have shown that it does not hear this node.
+    MonotonicMs respondedAt = -1; ///< When its last response to a datagram of this node arrived; -1: never.
 
     [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }
 };

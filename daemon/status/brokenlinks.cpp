@@ -19,6 +19,7 @@ namespace
 
 constexpr MonotonicMs minLinkSilenceMs = 10'000;
 constexpr quint64 minLinkSilenceRounds = 20;
+constexpr quint64 maxUnansweredTurns = 6; ///< A node gossips with one live member in each round, in turn.
 constexpr qsizetype maxNamedLinks = 10;
 
 } // namespace
@@ -30,6 +31,8 @@ void LinkWatch::update(const ClusterView &view, const std::set<NodeId> &withoutR
     const auto isLongAgo = [&now](const Moment &moment, quint64 rounds) {
         return now.time >= moment.time + minLinkSilenceMs && now.round >= moment.round + rounds;
     };
+    const auto live = quint64(std::ranges::count_if(view.members, &Member::isLive));
+    const quint64 roundsWithoutDatagram = std::max(minLinkSilenceRounds, maxUnansweredTurns * live);
     std::map<NodeId, Contact> contacts;
     m_unreached.clear();
     for (const Member &member : view.members) {
@@ -37,10 +40,12 @@ void LinkWatch::update(const ClusterView &view, const std::set<NodeId> &withoutR
             continue;
         Contact &contact = contacts[member.id];
         const auto known = m_contacts.find(member.id);
-        contact = known != m_contacts.end() ? known->second : Contact{now};
+        contact = known != m_contacts.end() ? known->second : Contact{now, now};
         if (!withoutReports.contains(member.id))
             contact.byReport = now;
-        if (isLongAgo(contact.byReport, minLinkSilenceRounds))
+        if (member.respondedAt > contact.byDatagram.time)
+            contact.byDatagram = {member.respondedAt, now.round};
+        if (isLongAgo(contact.byReport, minLinkSilenceRounds) || isLongAgo(contact.byDatagram, roundsWithoutDatagram))
             m_unreached.push_back(member.id);
     }
     m_contacts = std::move(contacts);

@@ -38,6 +38,7 @@ private:
     };
     struct Contact {
         Moment byReport;
+        Moment byDatagram;
     };
 
     std::map<NodeId, Contact> m_contacts; ///< The last ones with each live member

@@ -45,6 +45,15 @@ class NetworkInStatus(MajorityScenario):
             cluster.network.heal()
             self.await_links(cluster.nodes)
 
+    def test_links_between_followers_are_one_entry(self):
+        with self.cluster(4, FAST_GOSSIP) as cluster:
+            leader = cluster.await_leader()
+            far, *others = (node for node in cluster.nodes if node is not leader)
+            cluster.split([far], others)
+            self.await_links(cluster.nodes, *((far, other) for other in others))
+            cluster.network.heal()
+            self.await_links(cluster.nodes)
+
     def test_a_partition_is_no_broken_link_and_its_minority_gets_no_advice_about_votes(self):
         with self.cluster(3, FAST_GOSSIP) as cluster:
             alone, *others = cluster.nodes
