@@ -73,6 +73,7 @@ namespace
 {
 
 constexpr int drainLimitMs = 10'000;
+constexpr int addressCheckMs = 2000;
 constexpr int portAttempts = 50; ///< Attempts to find a port that is free for TCP and UDP.
 constexpr int ownDescriptors = 2900; ///< For files of the node, web-hooks, DNS and the Reserve.
 
@@ -159,6 +160,28 @@ NetworkAddress addressForPeers(const Options &options, quint16 port)
     // If there is only loopback, all other nodes are on this host, too.
     return toNetworkAddress(
         options.address == QHostAddress::AnyIPv6 ? QHostAddress::LocalHostIPv6 : QHostAddress::LocalHost, port);
+}
+
+/// Looks for the address of a node that listens on a wildcard. While the machine has none, the node keeps its last one.
+void followAddress(const Options &options, GossipService &gossip)
+{
+    const auto view = gossip.view();
+    const NetworkAddress known = ownAddressIn(*view);
+    const QHostAddress found = reachableAddress(options.address, options.seeds, view.get());
+    const NetworkAddress address = toNetworkAddress(found, known.port);
+    if (found.isNull() || address == known)
+        return;
+    qCInfo(lcNode, "Other nodes now probably reach this one at %s. If not, set --advertise.",
+           address.toText().constData());
+    gossip.setAddress(address);
+}
+
+/// Returns the beginning of the links in notifications.
+QByteArray urlForReceivers(const Options &options, const GossipService &gossip)
+{
+    if (!options.publicUrl.isEmpty())
+        return options.publicUrl;
+    return urlScheme(options) + "://" + ownAddressIn(*gossip.view()).toText();
 }
 
 /// The keys of the cluster and of the secrets.
@@ -373,15 +396,15 @@ std::unique_ptr<BackupService> makeBackupService(const Options &options, Writer 
 
 /// What the node does without a request.
 struct BackgroundParts {
-    BackgroundParts(const Options &options, const QByteArray &ownUrl, KeyParts &keys, PortParts &port, DataParts &data,
-                    ClusterParts &cluster, HostParts &hosts, const CheckCandidate &check)
+    BackgroundParts(const Options &options, KeyParts &keys, PortParts &port, DataParts &data, ClusterParts &cluster,
+                    HostParts &hosts, const CheckCandidate &check)
         : hookPolicy(options.hookAllow, options.hookDeny)
         , hooks({.store = data.store,
                  .writer = *data.writer,
                  .gossip = cluster.gossip,
                  .liveness = hosts.liveness,
                  .security = keys.security,
-                 .publicUrl = options.publicUrl.isEmpty() ? ownUrl : options.publicUrl,
+                 .publicUrl = [&options, &cluster] { return urlForReceivers(options, cluster.gossip); },
                  .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
                             .timeoutMs = options.hookTimeoutMs,
                             .policy = hookPolicy,
@@ -507,6 +530,7 @@ struct Node::Private {
     std::optional<ViewParts> views;
     std::unique_ptr<NodeContext> context;
 
+    QTimer addressCheck;
     bool isStopping = false;
     QTimer drainCheck;
     std::chrono::steady_clock::time_point drainUntil;
@@ -576,8 +600,7 @@ void Node::Private::join()
     const auto check = [this](const Document &candidate, const IsHostAlive &isNewInstance) {
         return checkCandidate(*context, candidate, isNewInstance);
     };
-    background.emplace(options, urlScheme(options) + "://" + address.toText(), keys, port, data, *cluster, *hosts,
-                       check);
+    background.emplace(options, keys, port, data, *cluster, *hosts, check);
     feed.emplace(*hosts, *background);
     views.emplace(data.store, hosts->services);
 }
@@ -590,6 +613,10 @@ void Node::Private::startThreads()
     data.writer->start({data.tokens.get(), &data.changes, &cluster->gossip, &feed->changes, &background->rollouts,
                         &cluster->secretKeys});
     cluster->gossip.start();
+    if (isWildcard(options.address) && !options.advertise) {
+        addressCheck.callOnTimeout([this] { followAddress(options, cluster->gossip); });
+        addressCheck.start(addressCheckMs);
+    }
     background->hooks.start();
     cluster->history.start();
     background->rollouts.start();

@@ -133,6 +133,8 @@ void GossipNode::Private::respondToSelf(const NetworkAddress &from, const Messag
 /// Of two processes with the same id and start time, the one with the higher address counts as started later.
 void GossipNode::Private::breakTie(const NetworkAddress &reachedAt, const MemberDetails &other)
 {
+    if (std::ranges::count(formerAddresses, other.address) > 0)
+        return; // These are this node's own details from before its address changed.
     if (other.address < self.address) {
         ++own.startedAtMs;
         changeDetails();

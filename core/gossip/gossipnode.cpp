@@ -132,6 +132,22 @@ void GossipNode::receive(const NetworkAddress &from, QByteArrayView datagram, Mo
         ++d->statistics.refusedMalformed;
 }
 
+void GossipNode::setAddress(const NetworkAddress &address)
+{
+    constexpr size_t maxFormerAddresses = 8;
+    if (address == d->self.address || d->hasLeft)
+        return;
+    if (d->formerAddresses.size() == maxFormerAddresses)
+        d->formerAddresses.erase(d->formerAddresses.begin());
+    d->formerAddresses.push_back(d->self.address);
+    d->noteSeedOwner(d->self.address, d->self.id); // Such a seed is no other node to wait for.
+    d->self.address = address;
+    d->own.address = address;
+    if (d->past == Roster::Past::Alone)
+        d->firstAddress = address;
+    d->changeDetails();
+}
+
 bool GossipNode::hasPeers() const
 {
     return !d->members.peers().empty();

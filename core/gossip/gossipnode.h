@@ -89,6 +89,8 @@ public:
     /// Sets addresses to try while no other member is known, and occasionally afterwards.
     /// hasUnresolved: the address of a further seed is not known yet. That seed counts as silent.
     void setSeeds(std::vector<NetworkAddress> seeds, bool hasUnresolved = false);
+    /// Continues at another address of this machine, and tells the other members.
+    void setAddress(const NetworkAddress &address);
     /// Sets whether the disk accepts writes and the process is running normally. If not, this node does not lead and
     /// does not compare.
     void setHealthy(bool isHealthy);

@@ -192,6 +192,7 @@ struct GossipNode::Private {
     bool hasVotersToSave = false;
     Roster::Past past = Roster::Past::Alone;
     NetworkAddress firstAddress = self.address; ///< Roster::firstAddress.
+    std::vector<NetworkAddress> formerAddresses; ///< The last few that setAddress() has replaced.
     quint64 replacedRevision = 0; ///< Membership::revision() at the last removeReplaced() of this round.
     std::optional<Duplicate> duplicate;
     NetworkAddress duplicateAddress; ///< Where another process with this node's id was last seen.

@@ -126,6 +126,12 @@ void GossipLoop::askToCompare()
     flush();
 }
 
+void GossipLoop::setAddress(const NetworkAddress &address)
+{
+    m_gossip->setAddress(address);
+    publish();
+}
+
 void GossipLoop::leave()
 {
     if (std::exchange(m_hasLeft, true))

@@ -41,6 +41,7 @@ public:
     /// Waits until a live member has all writes of this node, at most for handOverLimit. Then emits handedOver().
     void handOver();
     void askToCompare();
+    void setAddress(const NetworkAddress &address);
     void leave(); ///< GossipService::leave().
     void finish(); ///< GossipService::finish().
     void advanceHorizon();

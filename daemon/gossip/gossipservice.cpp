@@ -96,6 +96,12 @@ void GossipService::askToCompare()
     QMetaObject::invokeMethod(m_loop.get(), &GossipLoop::askToCompare, Qt::QueuedConnection);
 }
 
+void GossipService::setAddress(const NetworkAddress &address)
+{
+    const auto set = [loop = m_loop.get(), address] { loop->setAddress(address); };
+    QMetaObject::invokeMethod(m_loop.get(), set, Qt::QueuedConnection);
+}
+
 void GossipService::committed(const Commit &commit)
 {
     m_loop->committed(commit);

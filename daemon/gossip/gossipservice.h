@@ -71,6 +71,7 @@ public:
     [[nodiscard]] std::shared_ptr<const ClusterView> view() const; ///< Never null.
     [[nodiscard]] WriteService &writes() const;
     void askToCompare(); ///< GossipNode::askToCompare().
+    void setAddress(const NetworkAddress &address); ///< GossipNode::setAddress().
 
     void committed(const Commit &commit) override;
 

@@ -25,12 +25,28 @@ bool isUsable(const QHostAddress &address, const QHostAddress &wildcard)
 
 /// Returns the address that the kernel sends from to this destination, or null if there is no route. Nothing is sent:
 /// connecting a UDP socket only looks up the route.
-QHostAddress sourceToward(const Endpoint &seed)
+QHostAddress sourceToward(const Endpoint &destination)
 {
     QUdpSocket socket;
     socket.setProxy(QNetworkProxy::NoProxy);
-    socket.connectToHost(seed.address, seed.port);
+    socket.connectToHost(destination.address, destination.port);
     return socket.state() == QAbstractSocket::ConnectedState ? socket.localAddress() : QHostAddress();
+}
+
+/// Returns the same for the first other member that has a route. Dead ones come last, so that the result does not
+/// change when the node is cut off.
+QHostAddress sourceTowardMembers(const QHostAddress &wildcard, const ClusterView &view)
+{
+    for (const bool isLive : {true, false}) {
+        for (const Member &member : view.members) {
+            const Endpoint endpoint{toHostAddress(member.address), member.address.port};
+            if (member.id == view.self || member.isLive() != isLive || !isUsable(endpoint.address, wildcard))
+                continue;
+            if (const QHostAddress source = sourceToward(endpoint); !source.isNull())
+                return source;
+        }
+    }
+    return {};
 }
 
 } // namespace
@@ -55,7 +71,7 @@ bool isWildcard(const QHostAddress &address)
     return address == QHostAddress::Any || address == QHostAddress::AnyIPv4 || address == QHostAddress::AnyIPv6;
 }
 
-QHostAddress reachableAddress(const QHostAddress &wildcard, const QStringList &seeds)
+QHostAddress reachableAddress(const QHostAddress &wildcard, const QStringList &seeds, const ClusterView *view)
 {
     for (const QString &seed : seeds) {
         const auto endpoint = parseEndpoint(seed);
@@ -64,9 +80,17 @@ QHostAddress reachableAddress(const QHostAddress &wildcard, const QStringList &s
         if (const QHostAddress source = sourceToward(*endpoint); !source.isNull())
             return source;
     }
+    if (const QHostAddress source = view ? sourceTowardMembers(wildcard, *view) : QHostAddress(); !source.isNull())
+        return source;
     const QList<QHostAddress> all = QNetworkInterface::allAddresses();
     const auto usable = std::ranges::find_if(all, [&](const auto &address) { return isUsable(address, wildcard); });
     return usable != all.end() ? *usable : QHostAddress();
+}
+
+NetworkAddress ownAddressIn(const ClusterView &view)
+{
+    const auto self = std::ranges::find(view.members, view.self, &Member::id);
+    return self != view.members.end() ? self->address : NetworkAddress();
 }
 
 } // namespace nesoi

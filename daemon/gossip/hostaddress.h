@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "gossip/clusterview.h"
 #include "gossip/networkaddress.h"
 
 #include <QHostAddress>
@@ -19,8 +20,13 @@ namespace nesoi
 [[nodiscard]] bool isWildcard(const QHostAddress &address); ///< "0.0.0.0", "::".
 
 /// Returns the address at which other nodes reach a node that listens on a wildcard. This is the kernel's source
-/// address for the first seed with a numeric address. Without such a seed, it is the address of the first interface
-/// that is up and no loopback. It is of the same family as the wildcard. Returns null if there is none.
-[[nodiscard]] QHostAddress reachableAddress(const QHostAddress &wildcard, const QStringList &seeds);
+/// address for the first seed with a numeric address, or else for a member. Without a route to any of them, it is
+/// the address of the first interface that is up and no loopback. It is of the same family as the wildcard. Returns
+/// null if there is none. view: null before the node has started.
+[[nodiscard]] QHostAddress reachableAddress(const QHostAddress &wildcard, const QStringList &seeds,
+                                            const ClusterView *view = nullptr);
+
+/// Returns the address that a node has in its own list of members.
+[[nodiscard]] NetworkAddress ownAddressIn(const ClusterView &view);
 
 } // namespace nesoi

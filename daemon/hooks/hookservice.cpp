@@ -254,7 +254,7 @@ Notification HookService::Private::adapted(Notification notification, const Reco
 void HookService::Private::deliver(const HookDelivery &delivery)
 {
     const Notification notification
-        = adapted(notificationOf(delivery, setup.store, setup.publicUrl), *delivery.record, delivery.summary.chat);
+        = adapted(notificationOf(delivery, setup.store, setup.publicUrl()), *delivery.record, delivery.summary.chat);
     attempt(delivery.record, notification, false, [this, delivery](const HookAttempt &result) {
         takeCommits();
         const auto before = notifier.queue().state(delivery.hook);
@@ -277,7 +277,7 @@ void HookService::Private::testHere(const ResourcePath &hook, const Tested &test
                        "A notification of " + hook.text() + " is in flight: see its deliveries for the result."});
     } else {
         tests.insert(hook);
-        const Notification notification = adapted(testNotification(hook, setup.publicUrl, randomBits()), *record, {});
+        const Notification notification = adapted(testNotification(hook, setup.publicUrl(), randomBits()), *record, {});
         const auto chat = parseHook(record->body()).chat;
         attempt(record, notification, true, [this, hook, chat, tested](const HookAttempt &result) {
             tests.remove(hook);

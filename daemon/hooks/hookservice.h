@@ -33,8 +33,8 @@ struct HookSetup {
     const GossipService &gossip;
     const Liveness &liveness;
     PeerSecurity &security;
-    /// The beginning of `uri` in notifications: "http://10.0.0.1:6553", without a slash at the end.
-    QByteArray publicUrl;
+    /// Returns the beginning of `uri` in notifications: "http://10.0.0.1:6553", without a slash at the end.
+    std::function<QByteArray()> publicUrl;
     HookSender::Settings sender{};
 };
 

@@ -75,6 +75,11 @@ class Host:
         """The command prefix that runs a program here. It ends at the latest with the thread that started it."""
         return [tool("nsenter"), f"--net={self.namespace}", tool("setpriv"), "--pdeathsig", "KILL", *arguments]
 
+    def set_addresses(self, *addresses: str) -> None:
+        """Replaces its addresses. The last one becomes `address`."""
+        _ip(self.namespace, "address flush dev eth0", *(f"address add {one}/24 dev eth0" for one in addresses))
+        self.address = addresses[-1] if addresses else self.address
+
     def drop(self, senders: set[str], percent: int) -> None:
         """Drops all packets from these addresses, and this share of the packets from other hosts."""
         rules = [f"ip saddr {sender} counter drop" for sender in sorted(senders)]

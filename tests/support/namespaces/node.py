@@ -69,6 +69,7 @@ class Node:
         self._tls: ssl.SSLContext | None = None
         self.program = program
         self.seeds = seeds
+        self.advertises = True
         self.hosts_file: Path | None = None  # Replaces /etc/hosts for this node.
         self._log = folder / f"{host.address}.log"
 
@@ -92,7 +93,8 @@ class Node:
         mount = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"', str(self.hosts_file)]
         command = self.host.command(*(mount if self.hosts_file else []),
                                     "env", *variables, str(self.program), "--address", "0.0.0.0", "--port", str(PORT),
-                                    "--advertise", self.host.address, "--data-file", str(self.data_file),
+                                    *(["--advertise", self.host.address] if self.advertises else []),
+                                    "--data-file", str(self.data_file),
                                     *(argument for seed in self.seeds for argument in ("--seed", f"{seed}:{PORT}")))
         inherited = {name: value for name, value in os.environ.items() if not name.startswith("NESOI_")}
         keys = (environment or {}).get("NESOI_CLUSTER_KEY_FILE")
