@@ -244,7 +244,8 @@ void NodeRequest::awaitAddresses()
 
 bool NodeRequest::isWriteOfCommand() const
 {
-    return m_nodes.isCommand && m_request.method != "GET" && m_request.url.find("dry_run=") == std::string::npos;
+    return m_nodes.isCommand && m_request.method != "GET" && !m_request.isRepeatable // Checks are repeatable.
+        && m_request.url.find("dry_run=") == std::string::npos;
 }
 
 /// Returns whether another node may get the request after one has responded.
