@@ -349,10 +349,6 @@ void GossipNode::Private::removeReplaced()
 
 ExpiryHorizon GossipNode::expiryHorizon() const
 {
-    // After a jump, the records of live hosts look old until their later heartbeats have arrived.
-    const MonotonicMs maxWait = std::max<qint64>(d->settings.holdMs, minHoldAfterJump);
-    if (d->timeJump && !d->timeJump->isCaughtUp && d->now - d->timeJump->at < maxWait)
-        return {.untilUs = ExpiryHorizon::never, .isHeld = true, .majorityUs = -1, .reapUntilUs = ExpiryHorizon::never};
     const bool isAlone = d->isMajorityAlone();
     const MonotonicMs heardAt = d->heardFromMajority();
     ExpiryHorizon horizon = d->hold.horizon(heardAt, isAlone, d->now);
@@ -362,6 +358,10 @@ ExpiryHorizon GossipNode::expiryHorizon() const
         const std::optional<MonotonicMs> fetched = d->fetchedFromMajority(before);
         horizon.reapUntilUs = fetched ? std::min(*fetched, std::max(heardAt, before)) * 1000 : ExpiryHorizon::never;
     }
+    // After a jump, the records of live hosts look old until their later heartbeats have arrived.
+    const MonotonicMs maxWait = std::max<qint64>(d->settings.holdMs, minHoldAfterJump);
+    if (d->timeJump && !d->timeJump->isCaughtUp && d->now - d->timeJump->at < maxWait)
+        horizon.untilUs = horizon.reapUntilUs = ExpiryHorizon::never;
     return horizon;
 }
 

@@ -249,7 +249,9 @@ void GossipNode::Private::noteCompared(quint64 heartbeatThen, MonotonicMs begunA
         hasCaughtUp = hasCaughtUp || member->heartbeat > newHeartbeats;
     }
     comparedHeartbeat = heartbeatThen;
-    if (endsWaitAfterJump(member, begunAt))
+    if (timeJump && !timeJump->isCaughtUp)
+        timeJump->isCaughtUp = endsWaitAfterJump(member, begunAt);
+    if (!timeJump || timeJump->isCaughtUp)
         waitsSince.reset();
     else if (begunAt < timeJump->at)
         sendSynTo(peer);
@@ -414,7 +416,7 @@ void GossipNode::Private::updateReadiness()
     const bool isAlone = waitsSince && members.all().empty() && areSeedsKnown();
     if (joining.hasData() && (hasWaited || isAlone))
         waitsSince.reset();
-    if (timeJump && !waitsSince)
+    if (timeJump && members.peers().empty() && isMajorityAlone())
         timeJump->isCaughtUp = true;
     if (joining.hasData())
         fetches.update(members, {.leader = leader, .isCutOff = isCutOff(), .hasWaited = hasWaited}, now);

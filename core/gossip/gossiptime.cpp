@@ -160,9 +160,8 @@ void GossipNode::Private::noteOwnPause(qint64 pauseUs, MonotonicMs after)
 /// Other members may have been paused together with this node. So at first, it waits for one that has kept running.
 bool GossipNode::Private::endsWaitAfterJump(const KnownMember *peer, MonotonicMs comparedAt) const
 {
-    if (!timeJump || timeJump->isCaughtUp)
-        return true;
-    const auto hasKeptRunning = [this](const auto &member) { return member->outranAt > now - Joining::patience; };
+    const auto hasKeptRunning
+        = [this](const auto &member) { return member->outranAt >= timeJump->at - settings.intervalMs; };
     return comparedAt >= timeJump->at
         && (now - timeJump->at >= Joining::patience || (peer && hasKeptRunning(peer))
             || std::ranges::none_of(members.all(), hasKeptRunning));

@@ -110,10 +110,13 @@ void CutOffChecker::ticked(const SimulatedNode &node)
     }
     if (claimsMajority && !state.minority.empty() && node.mayBeMajority(state.minority))
         state.minority.clear();
-    const VirtualTime holdsSince = std::max(state.cutAt, node.timeLeaptAt()).value_or(0);
-    if (horizon.isHeld && now - holdsSince > node.world().gossip.holdMs * millisecond + cutOffTolerance)
+    const VirtualTime maxHold = node.world().gossip.holdMs * millisecond + cutOffTolerance;
+    const bool waitsAfterLeap = horizon.untilUs == ExpiryHorizon::never && node.timeLeaptAt() >= now - maxHold;
+    if (waitsAfterLeap)
+        state.waitedAfterLeapAt = now;
+    if (horizon.isHeld && now - state.cutAt.value_or(0) > maxHold)
         m_writeChecker.violated(node.name() + " holds back expiries for too long");
-    if (!horizon.isHeld && horizon.untilUs < node.toSteady(now - cutDetectionTime - cutOffTolerance))
+    if (!horizon.isHeld && !waitsAfterLeap && horizon.untilUs < node.toSteady(now - cutDetectionTime - cutOffTolerance))
         m_writeChecker.violated(node.name() + " is not cut off, and waits for a majority for too long");
     if (state.minority.empty() || (state.cutAt && !mustHold(node, state)))
         state.missed = state.latest = {}; // Perhaps no member has come back, or the time is over.
@@ -135,9 +138,11 @@ void CutOffChecker::died(const SimulatedNode &node, const Record &host, std::opt
 {
     const VirtualTime now = m_timeline.now();
     const State &state = stateOf(node);
-    // A record that has just arrived, or that waited for the disk, may have expired before the cut.
+    // A record that has just arrived, or that waited for the disk or after a leap of the time, may have expired before
+    // the cut.
     if (node.level() == oldLevel || !m_running || now - node.live().heardAt(host.path()) < cutOffTolerance
-        || now - node.healthySince() < Liveness::recoveryUs + cutOffTolerance)
+        || now - node.healthySince() < Liveness::recoveryUs + cutOffTolerance
+        || state.waitedAfterLeapAt > now - cutOffTolerance)
         return;
     if (!state.cutAt && due)
         checkConfirmed(node, host, *due);

@@ -49,6 +49,7 @@ private:
         std::map<quint64, VirtualTime> heardAt{}; ///< By the id of the sender.
         VirtualTime aloneAt = 0; ///< When it may last have been a majority of one.
         VirtualTime heldAt = 0;
+        std::optional<VirtualTime> waitedAfterLeapAt{}; ///< When it last expired no host, as its time had leapt.
         std::optional<VirtualTime> cutAt{}; ///< Until it has caught up.
         bool hasTicked = false;
         VirtualTime lastCutOff = 0;
