@@ -6,6 +6,7 @@
 import json
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 from support.clocks import JumpingClock
@@ -67,6 +68,21 @@ class ResumedMachines(MajorityScenario):
                 await_config(cluster.nodes, b'"later"')
                 cluster.network.heal()
                 cluster.await_meeting()
+
+    def test_an_import_with_a_wrong_time_gets_no_copies(self):
+        with self.three_nodes() as cluster:
+            first, _, last = cluster.nodes
+            first.put(f"{CONFIG}?copies=3", b'"exported"')
+            export = first.get("/export")
+            first.put(f"{CONFIG}?copies=3", b'"before the pause"')
+            with self.last_node_paused(cluster):
+                first.put(f"{CONFIG}?copies=2", b'"earlier"')
+            last.thaw()
+            with ThreadPoolExecutor(1) as pool:
+                answer = pool.submit(last.ask, "POST", "/import?copies=majority", export)
+                eventually("the node has the import", lambda: last.get(CONFIG) == b'"exported"' or answer.done())
+                cluster.network.heal()
+            self.assertGreaterEqual(answer.result().status, 500, answer.result().body)
 
     def test_the_node_is_stale_and_expires_no_host_until_it_has_caught_up(self):
         with self.three_nodes() as cluster:

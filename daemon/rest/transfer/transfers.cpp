@@ -3,6 +3,7 @@
 
 #include "rest/transfer/transfers.h"
 
+#include "clocks.h"
 #include "http/requestbody.h"
 #include "resource/canonicaljson.h"
 #include "rest/access/requestnote.h"
@@ -171,12 +172,13 @@ void runTransfer(const NodeContext &node, TransferRequest &request, Transfer &tr
         return !transfer.isCancelled;
     };
     const auto problem = request.upload.isGzip ? decompressUpload(node, request.upload, progress) : std::nullopt;
+    const MonotonicMs begun = monotonicMilliseconds();
     auto result = problem
         ? *problem
         : Pass::run(node, request.origin, request.isDryRun, *request.upload.bytes, request.read, progress);
     if (result && request.copies.disks > 0) {
         const auto goOn = [&transfer] { return !transfer.isCancelled; };
-        if (const auto copies = awaitCopiesOfAll(node, request.copies, request.upload.bytes->size(), goOn))
+        if (const auto copies = awaitCopiesOfAll(node, request.copies, request.upload.bytes->size(), begun, goOn))
             result->copies = *copies;
         else
             result = copies.error();

@@ -30,13 +30,15 @@ Result<RequiredCopies, Problem> requiredCopies(const NodeContext &node, const Ta
 }
 
 Result<int, Problem> awaitCopiesOfAll(const NodeContext &node, RequiredCopies required, qint64 bytes,
-                                      const std::function<bool()> &goOn)
+                                      MonotonicMs writesSince, const std::function<bool()> &goOn)
 {
     constexpr qint64 bytesPerMs = 1000;
     const MonotonicMs begun = monotonicMilliseconds();
     const MonotonicMs end = begun + WriteCoordinator::copiesPatience + bytes / bytesPerMs;
     for (;;) {
         const auto view = node.gossip.view();
+        if (required.disks > 1 && view->timeJumpedAt >= writesSince)
+            return misdatedWrite();
         std::vector<NodeId> holders{view->self};
         for (const Member &member : view->members) {
             if (member.holdsUntil > begun)

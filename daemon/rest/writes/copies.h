@@ -19,7 +19,8 @@ namespace nesoi
 
 /// Blocks until enough members have all that this node has now, and returns their number, this node included. That also
 /// covers what an import has found unchanged. bytes: about how much they may lack. goOn: asked often.
+/// writesSince: when the writes began. A jump of the time since then is a Problem.
 [[nodiscard]] Result<int, Problem> awaitCopiesOfAll(const NodeContext &node, RequiredCopies required, qint64 bytes,
-                                                    const std::function<bool()> &goOn);
+                                                    MonotonicMs writesSince, const std::function<bool()> &goOn);
 
 } // namespace nesoi
