@@ -31,6 +31,19 @@ std::string_view timeInTag(std::string_view etag)
     return etag.substr(etag.find('"') + 1, 16);
 }
 
+/// index: the response to GET /. The name is empty in open mode.
+std::string tokenNameIn(const HttpResponse &index)
+{
+    return stringMember(parseResponse(index.body).at("token"), "name");
+}
+
+/// entry: of a history. Returns false if one of the two tokens is not known.
+bool isByOtherToken(const ConfigValue &entry, const std::string &token)
+{
+    const std::string client = stringMember(entry, "by");
+    return !token.empty() && !client.empty() && client.substr(0, client.find('/')) != token;
+}
+
 bool isTokenPath(const std::string &path)
 {
     return matchesPath(path, {"/tokens/*"});
@@ -321,7 +334,7 @@ WriteOutcome WriteSender::judge(HttpResponse response, const Intent &intent)
 
     HttpResponse current = read(path);
     const bool isNewer = current.status == 200 && timeInTag(current.etag) > timeInTag(etag);
-    if (isNewer && isResult && isResult(parseResponse(current.body)))
+    if (isNewer && isResult && isResult(parseResponse(current.body)) && !isByOtherClient(path, current.etag))
         return accept(std::move(current), intent);
     if (isNewer || (isMissingResource(current) && !etag.empty())) {
         if (std::optional<WriteOutcome> outcome = searchHistory(response, intent)) {
@@ -343,11 +356,12 @@ std::optional<WriteOutcome> WriteSender::searchHistory(const HttpResponse &respo
     const auto isDeletion = [&intent](const ConfigValue &entry) {
         return entry.at("event").text == "deleted" && timeInTag(entry.at("etag").text) > timeInTag(intent.etag);
     };
-    if (!intent.isResult && std::ranges::any_of(history, isDeletion))
+    const auto isOwnDeletion = [&](const ConfigValue &entry) { return isDeletion(entry) && !isByOtherClient(entry); };
+    if (!intent.isResult && std::ranges::any_of(history, isOwnDeletion))
         return accept({}, intent);
     bool isOvertaken = false;
     for (const ConfigValue &entry : findSuccessors(history, intent.etag)) {
-        if (intent.isResult && !isDeletion(entry)) {
+        if (intent.isResult && !isDeletion(entry) && !isByOtherClient(entry)) {
             const std::optional<std::string> name = versionName(entry.at("etag").text);
             HttpResponse version = name ? read(intent.path + "/history/" + *name) : HttpResponse();
             if (version.status != 200)
@@ -359,6 +373,25 @@ std::optional<WriteOutcome> WriteSender::searchHistory(const HttpResponse &respo
     }
     // Without a condition, a deletion can still follow.
     return isOvertaken && response.status == 412 ? std::optional(WriteOutcome{response}) : std::nullopt;
+}
+
+/// Two clients can make the same change at the same time. Only another token or reason tells them apart.
+bool WriteSender::isByOtherClient(const ConfigValue &entry)
+{
+    const std::string reason = stringMember(entry, "reason");
+    if (!reason.empty() && !m_nodes.reason.empty() && m_nodes.reason.find(reason) == std::string::npos)
+        return true; // Nodes remove spaces around a reason.
+    if (!m_tokenName)
+        m_tokenName = tokenNameIn(read("/"));
+    return isByOtherToken(entry, *m_tokenName);
+}
+
+bool WriteSender::isByOtherClient(const std::string &path, const std::string &etag)
+{
+    const ConfigValue history = parseResponse(read(path + "/history").body);
+    return std::ranges::any_of(history.children, [&](const ConfigValue &entry) {
+        return timeInTag(entry.at("etag").text) == timeInTag(etag) && isByOtherClient(entry);
+    });
 }
 
 /// Returns the success of an earlier attempt. version: the response to a read of what it has stored.
@@ -386,13 +419,11 @@ void UnlistedChanges::warn()
 {
     if (!m_lastChange)
         return;
-    const std::string token = stringMember(parseResponse(read("/").body).at("token"), "name"); // Empty in open mode
+    const std::string token = tokenNameIn(read("/"));
     const ConfigValue history = parseResponse(read("/history").body);
     std::set<std::string> paths;
     for (const ConfigValue &entry : history.children) {
-        const std::string &client = entry.at("by").text;
-        if (entry.at("updated_at").text > *m_lastChange
-            && (token.empty() || client.substr(0, client.find('/')) == token))
+        if (entry.at("updated_at").text > *m_lastChange && !isByOtherToken(entry, token))
             paths.insert(entry.at("path").text);
     }
     if (!paths.empty())

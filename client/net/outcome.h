@@ -65,10 +65,13 @@ private:
     WriteOutcome destroySecretVersion(HttpRequest request, const std::string &path);
     WriteOutcome judge(HttpResponse response, const Intent &intent);
     std::optional<WriteOutcome> searchHistory(const HttpResponse &response, const Intent &intent);
+    bool isByOtherClient(const ConfigValue &entry);
+    bool isByOtherClient(const std::string &path, const std::string &etag);
     WriteOutcome accept(HttpResponse version, const Intent &intent);
 
     Nodes &m_nodes;
     Send m_send;
+    std::optional<std::string> m_tokenName; ///< Read when it is first needed
 };
 
 /// Returns whether the client has seen that a write may be stored, although the response is no success.

@@ -91,6 +91,15 @@ class RepeatedRefusals(PolicyTest):
             self.assertIn(message, result.stderr)
             self.assertNotIn("may have", result.stderr)
 
+    def test_the_same_change_of_another_client_is_not_taken_for_the_own_one(self):
+        for other, reason in ("admin", "mine"), ("ci", "theirs"):
+            self.node.put(SHOP, {"config": {"hosts": ["a", "b", "c"]}})
+            removal = ["set", SHOP, "hosts[0]=null", "--reason"]
+            relay = Relay(self, self.node, Fault.NONE)
+            relay.before_first_attempt = lambda: self.run_as(other, 0, *removal, reason)
+            self.assertIn('removed "b"', self.run_as("ci", 0, *removal, "mine", "--node", relay.url).stdout)
+            self.assertEqual(self.node.get(SHOP)["config"], {"hosts": ["c"]})
+
     def test_the_copies_of_the_first_attempt_are_confirmed(self):
         peer = self.start_peer()
         self.await_levels(self.node, peer)

@@ -34,6 +34,7 @@ class Relay(http.server.ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.node, self.fault = node, fault
         self.writes: list[tuple[str, str, bytes]] = []  # The method, the target and the body of each
+        self.before_first_attempt: Callable[[], object] = lambda: None
         self.after_first_attempt: Callable[[], object] = lambda: None
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
         test.addCleanup(self.server_close)
@@ -53,6 +54,8 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         with contextlib.suppress(ConnectionError):  # The client or the test has ended during a long poll.
             if fault in (Fault.PAGE_FOR_WRITES, Fault.PAGE_FOR_ALL):
                 return self.respond(200, [("Content-Type", "text/html")], PAGE)
+            if self.is_write(body) and len(relay.writes) == 1:
+                relay.before_first_attempt()
             response = self.pass_on(body)
             if fault != Fault.NONE and is_first:
                 relay.after_first_attempt()
