@@ -280,7 +280,7 @@ int setValues(CommonOptions &common, const SetOptions &options)
             affected.emplace(nodes, std::vector{options.path}, options.patchName);
         set->request.url = withCopies(set->request.url, nodes);
         WriteSender sender(loop, nodes);
-        response = set->fitsOneVersion
+        response = set->fitsOneVersion && !current.etag.empty() // A proxy may have removed it.
             ? sender.replace(std::move(set->request), current.etag, testForAssignments(options, set->after))
             : sender.send(std::move(set->request));
         if (response.status == 200)

@@ -60,6 +60,7 @@ HttpResponse HttpResponse::asForeign() const
 {
     HttpResponse failure;
     failure.isForeign = true;
+    failure.foreignStatus = status;
     failure.localAddress = localAddress;
     failure.isRepeated = isRepeated;
     failure.wasSent = status < 300 || status >= 500; // Otherwise the request was redirected or refused.

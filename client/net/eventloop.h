@@ -171,6 +171,7 @@ struct HttpResponse {
     /// Something else than a node has responded, such as a proxy. The status is then 0, unless it is 401, or one of
     /// those with which a proxy says that its node is unavailable.
     bool isForeign = false;
+    long foreignStatus = 0; ///< The original one
     bool wasSent = false; ///< The request has left this machine, and may have reached a node.
     bool isRepeated = false; ///< An earlier attempt is known to have lost its response. Proxies do not tell.
     std::size_t failedNodes = 0; ///< Number of nodes that have failed before this one responded

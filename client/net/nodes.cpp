@@ -341,6 +341,8 @@ void NodeRequest::sendAndReceive()
             noteResponseTime(response, Clock::now() - sentAt);
         if (response.status == 204 && response.cacheControl.empty())
             confirmOrigin(response);
+        else if (response.foreignStatus == 404 && m_request.method == "GET")
+            confirmAbsence(response);
         else
             receive(std::move(response));
     });
@@ -352,6 +354,21 @@ void NodeRequest::confirmOrigin(const HttpResponse &response)
 {
     probe(m_choice.node(), "/livez", maxSearchTime, [this, response](const HttpResponse &other) {
         receive(other.status == 200 && other.cacheControl.empty() ? response : response.asForeign());
+    });
+}
+
+/// Some proxies replace each 404 with a page of their own. That status counts if a node is behind the proxy.
+void NodeRequest::confirmAbsence(const HttpResponse &response)
+{
+    probe(m_choice.node(), "/livez", maxSearchTime, [this, response](const HttpResponse &other) {
+        if (other.status != 200)
+            return receive(response);
+        HttpResponse missing = other; // It says whether the node is cut off or stale.
+        missing.status = 404;
+        missing.body.clear();
+        missing.error = "A proxy has responded with HTTP status 404, so "
+            + m_request.url.substr(0, m_request.url.find('?')) + " probably does not exist.";
+        receive(std::move(missing));
     });
 }
 
@@ -385,7 +402,8 @@ void NodeRequest::extendRace()
         HttpRequest request = probeRequest(node, "/livez", m_request.timeout);
         request.node += "/livez"; // A pool of its own, so that the additional connection does not stay open.
         m_silentNodeProbe.send(std::move(request), [this](const HttpResponse &response) {
-            if (hasFailed(response) && !isProblemOfNode(response))
+            const bool mayHang = racesAsCommand() && response.isStale && !m_choice.acceptsOutdated(); // On its disk
+            if (mayHang || (hasFailed(response) && !isProblemOfNode(response)))
                 return;
             stopRace();
             if (racesAsCommand()) // The node may still freeze, long before the request times out.

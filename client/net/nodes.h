@@ -147,6 +147,7 @@ private:
     void stopRace();
     void leaveSilentNode(std::size_t next, bool isOutdated);
     void confirmOrigin(const HttpResponse &response);
+    void confirmAbsence(const HttpResponse &response);
     void receive(HttpResponse response);
     bool retryForToken(const HttpResponse &response);
     void skipNode(HttpResponse response);

@@ -6,7 +6,7 @@
 import http.server
 import threading
 
-from support.client.nodes import CONFIG, SHOP, ChoiceTest, naming
+from support.client.nodes import CONFIG, SHOP, ChoiceTest, Proxy, naming
 
 PAGE = b"<html>Sign in</html>"
 FOREIGN = [(200, {"Content-Type": "text/html", "Cache-Control": "no-cache", "ETag": '"5f3a1b2c-264"'}, PAGE),
@@ -29,12 +29,33 @@ class Foreigner(http.server.BaseHTTPRequestHandler):
         self.wfile.write(body)
 
 
+class MeddlingProxy(Proxy):
+    """Removes the ETag, and has its own page for the status 404."""
+
+    def send_response_only(self, code, message=None):
+        super().send_response_only(code, message)
+        self.status = code
+
+    def send_header(self, keyword, value):
+        if keyword != "ETag":
+            super().send_header(keyword, value)
+
+    def end_headers(self):
+        super().end_headers()
+        if self.status == 404:
+            self.wfile.write(PAGE)
+
+
 class ForeignResponses(ChoiceTest):
+    def serve(self, handler: type) -> http.server.HTTPServer:
+        server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler))
+        threading.Thread(target=server.serve_forever).start()
+        self.addCleanup(server.shutdown)
+        return server
+
     def setUp(self):
         super().setUp()
-        self.server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Foreigner))
-        threading.Thread(target=self.server.serve_forever).start()
-        self.addCleanup(self.server.shutdown)
+        self.server = self.serve(Foreigner)
         self.foreigner = ["--node", f"http://127.0.0.1:{self.server.server_port}"]
         self.node = self.start_node()
         self.expect(0, "put", CONFIG, "--format", "text", *naming(self.node), text=PAGE.decode() + "\nstored")
@@ -57,3 +78,12 @@ class ForeignResponses(ChoiceTest):
         self.node.start()
         watch.await_output("stored")
         self.assertEqual(watch.output().count("Sign in"), 1)
+
+    def test_a_proxy_that_changes_the_responses_of_a_node_stops_no_write(self):
+        proxy = self.serve(MeddlingProxy)
+        proxy.node, proxy.loses_responses = self.node, False
+        node = ["--node", f"http://127.0.0.1:{proxy.server_port}"]
+        self.assertIn("probably does not exist", self.expect(1, "get", "/app/new", *node).stderr)
+        self.expect(0, "put", "/app/new/config", "--format", "yaml", *node, text="list: [1, 2]\n")
+        self.expect(0, "set", "/app/new", "list[0]=null", *node)
+        self.assertEqual(self.node.get("/app/new")["config"], {"list": [2]})

@@ -78,7 +78,8 @@ class SeveralAddresses(NameTest):
         file = self.folder / "shop.json"
         self.start_client(None, "run", "--node", self.url, "--app", f"shop={file}", "--srv", "shop/web1", "--ttl", 5)
         eventually("the host is registered", third.alive_hosts, LIMIT)
-        for sick, make_sick in (first, lambda: first.limit_files(0)), (second, lambda: second.send_signal(signal.SIGSTOP)):
+        for sick, make_sick in [(first, lambda: first.limit_files(0)),
+                                (second, lambda: second.send_signal(signal.SIGSTOP))]:
             make_sick()
             third.put(SHOP, {"config": sick.ip})
             eventually("the change arrives", lambda address=sick.ip: address in file.read_text(), 2 * LIMIT)
@@ -134,7 +135,8 @@ class SeveralAddresses(NameTest):
         cluster_key = self.folder / "cluster.key"
         subprocess.run([self.nesoid, "--new-cluster-key", cluster_key], check=True)
         token = subprocess.check_output([self.nesoid, "--cluster-key-file", cluster_key, "--admin-token"], text=True)
-        node = self.node_at(ADDRESSES[2], "--cluster-key-file", cluster_key, "--tls-cert", certificate, "--tls-key", key)
+        node = self.node_at(ADDRESSES[2], "--cluster-key-file", cluster_key,
+                            "--tls-cert", certificate, "--tls-key", key)
         node.certificate, node.has_expired_certificate = certificate, True  # The test itself uses the address.
         node.start()
         self.url = self.url.replace("http:", "https:")

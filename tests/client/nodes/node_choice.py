@@ -62,6 +62,17 @@ class NodeChoice(ChoiceTest):
         self.assertEqual(good.get(SHOP)["config"], 1)
         self.assertIn("does not have the cluster's data", self.expect(3, "get", SHOP, *naming(empty)).stderr)
 
+    def test_a_command_leaves_a_node_whose_disk_hangs(self):
+        good, switch = self.start_node(), self.folder / "hangs"
+        hanging = self.new_node("--seed", f"127.0.0.1:{good.port}")
+        library = self.nesoid.parents[1] / "tests/daemon/libnesoi-hanging-disk.so"
+        hanging.start(environment={"LD_PRELOAD": str(library), "HANGING_DISK": str(switch),
+                                   "ASAN_OPTIONS": "verify_asan_link_order=0"})
+        switch.mkdir()
+        result = self.expect(0, "put", CONFIG, *naming(hanging, good), text="1")
+        self.assertIn(f"so {good.url} is tried", result.stderr)
+        self.assertEqual(good.get(SHOP)["config"], 1)
+
     def test_the_other_nodes_are_tried_after_a_401(self):
         key, token = self.folder / "key", self.folder / "token"
         subprocess.run([self.nesoid, "--new-cluster-key", key], check=True)
