@@ -18,6 +18,9 @@ namespace
 {
 
 constexpr size_t maxProbes = 128; // Per tick.
+constexpr MonotonicMs minStall = 1000; // Other nodes wait this long for their leader.
+constexpr MonotonicMs stallMemory = 60'000;
+constexpr int stallsUntilSlow = 3;
 constexpr int probesBeforeAsking = 2;
 constexpr size_t maxAskedSuspects = 6; // They fit into the smallest datagram.
 constexpr size_t maxLastResponders = 3;
@@ -288,8 +291,17 @@ void GossipNode::Private::setTime(MonotonicMs monotonic, qint64 wallMicroseconds
 /// If this process was paused (suspend, debugger), the pause does not count as silence of the other members.
 void GossipNode::Private::discountPause()
 {
-    if (firstTick && now - lastTick > settings.intervalMs)
+    if (now - lastStall > stallMemory)
+        stalls = 0;
+    if (firstTick && now - lastTick > settings.intervalMs) {
         members.discountPause(now - lastTick);
+        if (now - lastTick >= minStall) {
+            lastStall = now;
+            stalls = std::min(stalls + 1, stallsUntilSlow);
+        }
+    }
+    const bool isSlow = isDiskSlow || stalls == stallsUntilSlow;
+    slowSince = isSlow ? std::optional(slowSince.value_or(now)) : std::nullopt;
     if (!firstTick) {
         firstTick = now;
         waitsSince = now;

@@ -224,7 +224,10 @@ struct GossipNode::Private {
     std::map<NodeId, NodeId> detailsToPush;
 
     bool isHealthy = true;
-    std::optional<MonotonicMs> diskSlowSince;
+    bool isDiskSlow = false;
+    int stalls = 0; ///< Long pauses of the process that have followed each other closely.
+    MonotonicMs lastStall = 0;
+    std::optional<MonotonicMs> slowSince; ///< Since when the disk or the stalls make this node a bad leader.
     /// Since when the node has been waiting for a comparison with a live member: since its start, its last
     /// storage error or a jump of the time.
     std::optional<MonotonicMs> waitsSince;

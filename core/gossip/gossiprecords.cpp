@@ -34,7 +34,7 @@ constexpr int longTtl = 4 * betweenComparisons; // Intervals.
 constexpr int maxFailures = 5; // The node is also ready after this many failed comparisons.
 constexpr size_t maxComparisons = 3; // In progress. The last place is kept for members that have not failed.
 constexpr MonotonicMs overdueResponseMs = 2000;
-constexpr int slowDiskPriority = minPriority + 1;
+constexpr int slowNodePriority = minPriority + 1;
 constexpr MonotonicMs slowLeaderGraceMs = 5000;
 
 RecordPointer withoutFields(const Record &record)
@@ -436,16 +436,16 @@ int GossipNode::Private::priorityToPublish() const
 {
     if (!isReady || yieldsLead())
         return minPriority;
-    if (!diskSlowSince)
+    if (!slowSince)
         return settings.priority;
-    // The leader lowers its priority last, so that it keeps its role if all disks are slow.
-    const bool waits = leader == self.id && now - *diskSlowSince < slowLeaderGraceMs;
-    return waits ? own.priority : std::min(settings.priority, slowDiskPriority);
+    // The leader lowers its priority last, so that it keeps its role if all nodes are slow.
+    const bool waits = leader == self.id && now - *slowSince < slowLeaderGraceMs;
+    return waits ? own.priority : std::min(settings.priority, slowNodePriority);
 }
 
 void GossipNode::setDiskSlow(bool isSlow)
 {
-    d->diskSlowSince = isSlow ? std::optional(d->diskSlowSince.value_or(d->now)) : std::nullopt;
+    d->isDiskSlow = isSlow;
 }
 
 bool GossipNode::isBehind() const

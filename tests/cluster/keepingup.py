@@ -6,6 +6,7 @@
 import json
 import secrets
 import subprocess
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 from support.namespaces.cluster import SLOW_GOSSIP
@@ -86,6 +87,21 @@ class SlowDisks(Scenario):
                                           {"name": "shop", "config": {"id": secrets.token_hex()}}, condition)
                               for node in fast]
                 self.assertCountEqual([write.result().status for write in writes], [200, 412])
+
+    def test_a_leader_that_keeps_pausing_yields(self):
+        with self.cluster(2, SLOW_GOSSIP) as cluster:
+            steady = list(cluster.nodes)
+            pausing = cluster.add()
+            pausing.start({**SLOW_GOSSIP, "NESOI_PRIORITY": "1"})
+            eventually("it leads", lambda: cluster.await_leader() is pausing)
+            for _ in range(3):
+                pausing.freeze()
+                time.sleep(1.6)  # Longer than a round, but too short to count as dead
+                pausing.thaw()
+                eventually("its gossip runs", lambda before=pausing.view(): pausing.view() != before)
+            eventually("a steady node leads", lambda: cluster.await_leader() in steady)
+            self.assertEqual(min(member["priority"] for member in steady[0].view()["members"]), -999)
+            self.assertEqual(pausing.ask("GET", "/readyz").status, 200)
 
 
 def _large_application(version):
