@@ -64,4 +64,9 @@ std::optional<qint64> ClockFilter::offsetUs() const
     return best == m_samples.end() ? std::nullopt : std::optional(best->offsetUs);
 }
 
+qint64 ClockFilter::maxErrorUs() const
+{
+    return m_samples.empty() ? 0 : std::ranges::min(m_samples, {}, &Sample::roundTripUs).roundTripUs / 2;
+}
+
 } // namespace nesoi

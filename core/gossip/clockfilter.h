@@ -27,6 +27,8 @@ public:
     void discountPause(qint64 pauseUs, qint64 afterUs);
 
     [[nodiscard]] std::optional<qint64> offsetUs() const;
+    /// Returns by how much offsetUs() is wrong at most, if all the delay was in one direction.
+    [[nodiscard]] qint64 maxErrorUs() const;
 
 private:
     struct Sample {

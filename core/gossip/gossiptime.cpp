@@ -130,6 +130,7 @@ void GossipNode::Private::updateClusterTime()
 void GossipNode::Private::measureClock(KnownMember &member, const MessageHeader &ack)
 {
     const std::optional<qint64> before = member.clock.offsetUs();
+    const qint64 errorBeforeUs = member.clock.maxErrorUs();
     const auto answeredAt = static_cast<qint64>(ack.sentAtUs);
     member.clock.add(static_cast<qint64>(ack.echoUs), answeredAt - static_cast<qint64>(ack.delayUs), answeredAt,
                      now * 1000);
@@ -143,7 +144,8 @@ void GossipNode::Private::measureClock(KnownMember &member, const MessageHeader 
     if (!last || !hasRunLongerBy(timeJumpUs / 2))
         return;
     member.outranAt = now;
-    if (leapUs > timeJumpUs && last->at >= ownPauseFoundAt && hasRunLongerBy(leapUs / 2))
+    const qint64 errorUs = errorBeforeUs + member.clock.maxErrorUs(); // Congestion alone can look like a pause.
+    if (leapUs > timeJumpUs + errorUs && last->at >= ownPauseFoundAt && hasRunLongerBy(leapUs / 2))
         noteOwnPause(leapUs, last->at);
 }
 
