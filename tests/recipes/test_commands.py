@@ -27,6 +27,9 @@ class Commands(SituationTest):
         outputs = self.session(recipe("reference/client.md", "Wait for copies"), is_exact=False)
         self.assertIn("replaced /app/shop/config", outputs[0])
         self.use(nodes[1:])
+        survivors = {node.get("/cluster")["self"]["id"] for node in nodes[1:]}
+        eventually("a survivor leads, so that no write is decided alone",
+                   lambda: all(node.get("/cluster")["leader"] in survivors for node in nodes[1:]))
         self.shell("""echo '{"name": "shop", "config": {"pool": {"max": 20}, "debug": true}}' | nesoi put /app/shop""")
         self.session(recipe("reference/client.md", "nesoi set"))
         self.shell("nesoi set /app/shop pool.max=2000 --reason 'larger pool'")
