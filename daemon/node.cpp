@@ -278,6 +278,7 @@ struct DataParts {
     ClusterClock clock;
     Store store;
     MemoryWatch memory{store};
+    WorkingMemory workingMemory{[this] { return memory.measure(); }};
     ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
     std::unique_ptr<TokenIndex> tokens;
     std::unique_ptr<JwtVerifier> jwts; ///< Null in open mode.
@@ -660,6 +661,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .dataFile = options.dataFile,
                                                         .representations = views->representations,
                                                         .budget = port.budget,
+                                                        .memory = data.workingMemory,
                                                         .gossip = cluster->gossip,
                                                         .security = keys.security,
                                                         .unreadable = keys.unreadable,

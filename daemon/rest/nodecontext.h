@@ -6,6 +6,7 @@
 #include "gossip/changecounter.h"
 #include "http/httpmetrics.h"
 #include "http/httpworker.h"
+#include "http/workingmemory.h"
 #include "live/eventbuffer.h"
 #include "live/liveness.h"
 #include "network.h"
@@ -78,6 +79,7 @@ struct NodeContext {
     const QString &dataFile; ///< Options::dataFile.
     RepresentationCache &representations;
     const HttpBudget &budget;
+    WorkingMemory &memory;
     GossipService &gossip;
     PeerSecurity &security;
     const UnreadableLogger &unreadable;
