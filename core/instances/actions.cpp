@@ -111,6 +111,14 @@ bool waitsBehindTrial(const RecordPointer &application, const ReportedVersions &
         && versions.turnVersion < application->time.toMicroseconds();
 }
 
+/// A report names only one application of a fallback, and no refusals during a second comparison. application: may be
+/// null.
+bool waitsBehindFallback(const RecordPointer &application, const ReportedVersions &versions)
+{
+    return application && versions.used != 0 && versions.used < application->time.toMicroseconds()
+        && !versions.refuses(*application) && !versions.turnState && !versions.lateState;
+}
+
 QString explainHostsTurn(const Record &record)
 {
     const bool waits = parseMoment(plainStringIn(record.body(), host_attribute::hostsTurn).toByteArray()).has_value();
@@ -174,6 +182,8 @@ QString explainInstance(const Store &store, const Instance &instance, const Repo
                                      QLatin1StringView(purposeOf(last->cause))),
             last->application);
     }
+    const bool isComparing
+        = last && last->cause == InstanceAction::Fallback && doubtOf(instance) == DoubtState::Comparing;
     for (const auto &[path, versions] : reported) {
         const bool isTrying = versions.lateState == LateState::Trying && versions.turnState != TurnState::Retrying;
         const bool isExplained = isTrying && last && last->application == path;
@@ -182,6 +192,9 @@ QString explainInstance(const Store &store, const Instance &instance, const Repo
             add(QString::fromLatin1(sentence), path);
         if (sentences.size() < maxActionSentences && mayName(path) && waitsBehindTrial(store.find(path), versions))
             add(u"A newer change of %1 waits for the end of this trial."_s, path);
+        if (isComparing && last->application != path && sentences.size() < maxActionSentences && mayName(path)
+            && waitsBehindFallback(store.find(path), versions))
+            add(u"A change of %1 waits for the result of this fallback."_s, path);
     }
     if (!last || last->cause != InstanceAction::Hosts)
         sentences << explainHostsTurn(instance.report ? *instance.report : *instance.host);

@@ -39,6 +39,16 @@ class Actions(InstanceTest):
         self.serve("mail/template", nesoi_hosts_turn="2026-01-01 12:00:00.000000")
         self.assertEqual(self.reason("template"), "A restart for new hosts in a template waits for its turn.")
 
+    def test_a_fallback_from_two_applications_names_both(self):
+        using = {MAIL: self.change(1), "/app/flags": self.node.put("/app/flags", {"config": 1})["updated_at"]}
+        action = {"application": MAIL, "cause": "fallback", "restart": True}
+        self.change(2)
+        self.fail_check("m1", using=using, nesoi_action=action, nesoi_doubt="comparing")
+        reason = "Timeout. Nesoi has restarted it to fall back from a change of /app/mail."
+        self.assertEqual(self.reason("m1"), reason)
+        self.node.put("/app/flags", {"config": 2})
+        self.assertEqual(self.reason("m1"), f"{reason} A change of /app/flags waits for the result of this fallback.")
+
     def test_a_wait_names_an_instance_that_does_not_serve(self):
         def reason(client="admin"):
             return self.instances("/srv/mail", client)["instances"][0]["reason"]
