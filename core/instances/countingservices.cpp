@@ -31,10 +31,14 @@ ApiWarnings warnOfUnmatchedServices(const Store &store, const Policy &policy, co
         const PolicyPointer own = after.find(application->pathText());
         if (!own || own->name != policy.name)
             continue;
-        const std::set<ResourcePath> services = servicesUsing(store, application->path());
-        for (const ResourcePath &service : services)
+        bool isUsed = false;
+        bool isNamed = false;
+        forEachServiceUsing(store, application->path(), [&](const ResourcePath &service) {
             unused.removeIf([&service](const QByteArray &one) { return matchesPolicyPattern(one, service); });
-        if (!services.empty() && std::ranges::none_of(services, std::bind_front(isNamedService, policy.services)))
+            isUsed = true;
+            isNamed = isNamed || isNamedService(policy.services, service);
+        });
+        if (isUsed && !isNamed)
             elsewhere.emplace_back(asStd(application->pathText()));
     }
     std::string text;
@@ -60,11 +64,11 @@ ApiWarnings warnOfChangedCount(const Store &store, const PolicyIndex &index)
         const CountingServices after(store, application, purpose, findPolicy);
         bool differs = false;
         std::vector<std::string> counting;
-        for (const ResourcePath &service : servicesUsing(store, application)) {
+        forEachServiceUsing(store, application, [&](const ResourcePath &service) {
             differs = differs || before.includes(service) != after.includes(service);
             if (after.includes(service))
                 counting.push_back(service.text().toStdString());
-        }
+        });
         if (differs)
             changes.push_back(application.text().toStdString() + " (now " + nesoi::listOf(counting, 3) + ')');
     }
@@ -92,8 +96,8 @@ CountingServices::CountingServices(const Store &store, const ResourcePath &appli
         m_findPolicy = std::move(findPolicy);
     else if (m_named.isEmpty())
         return;
-    for (const ResourcePath &service : servicesUsing(store, application))
-        m_rank = std::max(m_rank, rankOf(service));
+    forEachServiceUsing(store, application,
+                        [this](const ResourcePath &service) { m_rank = std::max(m_rank, rankOf(service)); });
 }
 
 CountingServices::Rank CountingServices::rankOf(const ResourcePath &service) const

@@ -26,38 +26,31 @@ RolloutHost parseRefusal(const ResourcePath &host, const RefusedVersion &refusal
             detail.isEmpty() ? "It has refused the change." : detail.toStdString(), refusal.exitCode};
 }
 
-/// value: a number for all applications of the host, or the paths of those whose candidates it tries.
-HostReport::Support parseRolloutSupport(const ConfigValue &value, const ResourcePath &application)
+/// The attribute is a number for all applications of the host, or the paths of those whose candidates it tries.
+HostReport::Support parseRolloutSupport(const Record &host, const ResourcePath &application)
 {
     using enum HostReport::Support;
-    if (value.type == ConfigValue::Type::Number)
-        return toByteArray(value.text).toInt() >= 1 ? TriesCandidates : NoReload;
+    const QByteArrayView text = topLevelMember(host.body(), host_attribute::rolloutSupport);
+    if (text.startsWith('[')) {
+        const QByteArray element = "\n    \"" + application.text() + '"';
+        return nestedValueIn(host.body(), host_attribute::rolloutSupport).contains(element) ? TriesCandidates
+                                                                                            : NoReload;
+    }
     // Compat(0.1.0): Its `nesoi run` does not set the attribute.
-    if (value.type != ConfigValue::Type::Array)
+    if (parseJsonOrNull(asStd(text)).type != ConfigValue::Type::Number)
         return OldClient;
-    const auto isApplication = [&](const ConfigValue &path) { return path.text == asStd(application.text()); };
-    return std::ranges::any_of(value.children, isApplication) ? TriesCandidates : NoReload;
+    return text.toByteArray().toInt() >= 1 ? TriesCandidates : NoReload;
 }
 
-/// Returns those entries of an attribute whose keys are the paths of applications.
-std::vector<std::pair<ResourcePath, ConfigValue>> entriesByApplication(const Record &host, const char *attribute)
+/// Returns the beginning of a version or an id, which is enough to compare it. It is empty unless the value is a
+/// string.
+QByteArray shortenIdentifier(const ConfigValue &value)
 {
-    std::vector<std::pair<ResourcePath, ConfigValue>> entries;
-    for (ConfigValue &entry : entriesOf(host, attribute)) {
-        const auto path = ResourcePath::fromKnownRecordText(QByteArrayView(entry.key));
-        if (path && path->kind() == ResourceKind::Application)
-            entries.emplace_back(*path, std::move(entry));
-    }
-    return entries;
+    constexpr size_t maxBytes = 128;
+    return value.type == ConfigValue::Type::String ? toByteArray(value.text.substr(0, maxBytes)) : QByteArray();
 }
 
 } // namespace
-
-std::vector<ConfigValue> entriesOf(const Record &host, const char *attribute)
-{
-    const QByteArrayView text = nestedValueIn(host.body(), attribute);
-    return text.isEmpty() ? std::vector<ConfigValue>() : parseJsonOrNull(asStd(text)).children;
-}
 
 QString shortenDetail(const std::string &text)
 {
@@ -79,44 +72,59 @@ bool WriterCheck::passes(const Store &store, const Record &record, const Resourc
     return m_mayRead || !writer.isOfToken;
 }
 
-ReportedVersions::Map ReportedVersions::parse(const Record &host)
+ReportedVersions::Map ReportedVersions::parse(const Record &host,
+                                              const std::function<bool(const ResourcePath &)> &isWanted)
 {
     if (!host.body().contains("\"/app/"))
         return {};
     Map reported;
-    for (const auto &[path, used] : entriesByApplication(host, host_attribute::used)) {
+    const auto read = [&](const char *attribute, const auto &readEntry) {
+        forEachEntryOf(host, attribute, [&](std::string_view key, std::string_view value) {
+            const auto path = ResourcePath::fromKnownRecordText(QByteArrayView(key));
+            if (path && path->kind() == ResourceKind::Application && (!isWanted || isWanted(*path)))
+                readEntry(*path, parseAttributeEntry(value));
+        });
+    };
+    read(host_attribute::used, [&](const ResourcePath &path, const ConfigValue &used) {
         if (const auto version = parseMoment(toByteArray(used.text)))
             reported[path].used = *version;
-    }
-    for (const auto &[path, confirmed] : entriesByApplication(host, host_attribute::unconfirmed)) {
+    });
+    read(host_attribute::unconfirmed, [&](const ResourcePath &path, const ConfigValue &confirmed) {
         if (reported.contains(path))
             reported[path].confirmed = parseMoment(toByteArray(confirmed.text)).value_or(0);
-    }
-    for (const auto &[path, refusal] : entriesByApplication(host, host_attribute::refused)) {
+    });
+    read(host_attribute::refused, [&](const ResourcePath &path, const ConfigValue &refusal) {
         if (const auto version = parseMoment(toByteArray(refusal.at("version").text))) {
             reported[path].refused = *version;
             reported[path].isUnwritable = HostCause(refusal.at("cause").text) == HostCause::Write;
         }
-    }
-    for (const auto &[path, late] : entriesByApplication(host, host_attribute::late))
+    });
+    read(host_attribute::late, [&](const ResourcePath &path, const ConfigValue &late) {
         reported[path].lateState = parseEnumName<LateState>(lateStateNames, late.text);
-    for (const auto &[path, cause] : entriesByApplication(host, host_attribute::waiting))
+    });
+    read(host_attribute::waiting, [&](const ResourcePath &path, const ConfigValue &cause) {
         reported[path].waitCause = parseEnumName<WaitCause>(waitCauseNames, cause.text).value_or(WaitCause::Pending);
-    for (const auto &[path, turn] : entriesByApplication(host, host_attribute::turn)) {
+    });
+    read(host_attribute::turn, [&](const ResourcePath &path, const ConfigValue &turn) {
         reported[path].turnState = parseEnumName<TurnState>(turnStateNames, turn.at("state").text);
         reported[path].turnVersion = parseMoment(toByteArray(turn.at("version").text)).value_or(0);
         reported[path].turnSince = parseMoment(toByteArray(turn.at("since").text)).value_or(0);
         reported[path].hasRunBefore = flagMember(turn, "undo");
-    }
-    for (const auto &[path, fallbacks] : entriesByApplication(host, host_attribute::fallback)) {
+    });
+    read(host_attribute::fallback, [&](const ResourcePath &path, const ConfigValue &fallbacks) {
         constexpr size_t maxFallbacks = 3;
         for (const ConfigValue &fallback : fallbacks.children) {
             const auto version = parseMoment(toByteArray(fallback.text));
             if (version && reported[path].fallbacks.size() < maxFallbacks)
                 reported[path].fallbacks.push_back(*version);
         }
-    }
+    });
     return reported;
+}
+
+ReportedVersions ReportedVersions::of(const Record &host, const ResourcePath &application)
+{
+    return parse(host, [&application](const ResourcePath &path) { return path == application; })[application];
 }
 
 std::optional<TurnState> ReportedVersions::turnFor(const Record &application) const
@@ -147,31 +155,29 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
 {
     if (!host.body().contains(QByteArray('"' + application.text() + "\": ")))
         return std::nullopt;
-    const ConfigValue document = parseJsonOrNull(asStd(host.body()));
-    const std::string key = application.text().toStdString();
-    const ConfigValue &used = document.at(host_attribute::used);
-    const ConfigValue &stopped = document.at(host_attribute::stopped);
-    const ConfigValue *refused = document.at(host_attribute::refused).find(key);
-    const bool isReport = host.pathKind() == ResourceKind::Report;
-    const auto lateState = parseEnumName<LateState>(lateStateNames, document.at(host_attribute::late).at(key).text);
-    if (!used.find(key) && !refused && !lateState && !(isReport && stopped.find(key)))
+    const std::string_view key = asStd(application.text());
+    const std::optional<ConfigValue> used = entryOf(host, host_attribute::used, key);
+    const std::optional<ConfigValue> stopped = entryOf(host, host_attribute::stopped, key);
+    const std::optional<ConfigValue> refused = entryOf(host, host_attribute::refused, key);
+    const std::optional<ConfigValue> late = entryOf(host, host_attribute::late, key);
+    const auto lateState = late ? parseEnumName<LateState>(lateStateNames, late->text) : std::nullopt;
+    if (!used && !refused && !lateState && !(host.pathKind() == ResourceKind::Report && stopped))
         return std::nullopt;
 
-    HostReport report{.support = parseRolloutSupport(document.at(host_attribute::rolloutSupport), application),
-                      .takesTurns = document.at(host_attribute::turnSupport).text == "1",
-                      .knowsSites = document.at(host_attribute::siteSupport).text == "1",
-                      .isUnproven = flagMember(document, host_attribute::unproven),
-                      .usedVersion = toByteArray(stringMember(used, key)),
-                      .trialId = toByteArray(stringMember(document, host_attribute::trial)),
-                      .stoppedVersion = toByteArray(stringMember(stopped, key)),
+    const auto scalar
+        = [&host](const char *attribute) { return parseJsonOrNull(asStd(topLevelMember(host.body(), attribute))); };
+    HostReport report{.support = parseRolloutSupport(host, application),
+                      .takesTurns = scalar(host_attribute::turnSupport).text == "1",
+                      .knowsSites = scalar(host_attribute::siteSupport).text == "1",
+                      .isUnproven = scalar(host_attribute::unproven).text == "true",
+                      .usedVersion = used ? shortenIdentifier(*used) : QByteArray(),
+                      .trialId = shortenIdentifier(scalar(host_attribute::trial)),
+                      .stoppedVersion = stopped ? shortenIdentifier(*stopped) : QByteArray(),
                       .lateState = lateState};
-    for (const ConfigValue &label : document.at("labels").children)
-        report.labels.push_back(label.type == ConfigValue::Type::String ? toByteArray(label.text) : QByteArray());
     if (refused) {
-        const RefusedVersion refusal = RefusedVersion::parse(*refused);
-        report.refusedVersion = toByteArray(refusal.version);
-        report.refusal
-            = parseRefusal(host.pathKind() == ResourceKind::Host ? host.path() : host.path().collection(), refusal);
+        report.refusedVersion = shortenIdentifier(refused->at("version"));
+        report.refusal = parseRefusal(host.pathKind() == ResourceKind::Host ? host.path() : host.path().collection(),
+                                      RefusedVersion::parse(*refused));
     }
     return report;
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "common/api/instances/instancestate.h"
+#include "instances/attributeentries.h"
 #include "rollout/records/rollout.h"
 #include "store/store.h"
 
@@ -21,8 +22,6 @@ namespace nesoi
 /// Returns whether a host has not expired (Liveness::isAlive()).
 using IsHostAlive = std::function<bool(const ResourcePath &host)>;
 
-/// Returns the entries of an object or an array in a host or in one of its reports, without parsing the rest.
-[[nodiscard]] std::vector<ConfigValue> entriesOf(const Record &host, const char *attribute);
 [[nodiscard]] QString shortenDetail(const std::string &text); ///< For a sentence in an attribute.
 
 /// Decides whether one host, or its report, counts in the rollouts of one application: the token that has written it
@@ -60,7 +59,9 @@ struct ReportedVersions {
     std::vector<qint64> fallbacks{}; ///< Only those that pin secrets.
 
     /// Leaves out all that is no version of an application, because any client may write these attributes.
-    [[nodiscard]] static Map parse(const Record &host);
+    /// isWanted: selects the applications; may be null.
+    [[nodiscard]] static Map parse(const Record &host, const std::function<bool(const ResourcePath &)> &isWanted = {});
+    [[nodiscard]] static ReportedVersions of(const Record &host, const ResourcePath &application);
     [[nodiscard]] bool isOnlyWaiting() const { return waitCause && used == 0 && refused == 0 && !lateState; }
     /// Returns nothing unless the state concerns this version.
     [[nodiscard]] std::optional<TurnState> turnFor(const Record &application) const;
@@ -73,7 +74,8 @@ struct ReportedVersions {
     auto operator<=>(const ReportedVersions &) const = default;
 };
 
-/// What the attributes of a host say about one application. `nesoi run` writes them, but any client may.
+/// What the attributes of a host say about one application. `nesoi run` writes them, but any client may. Its
+/// size does not grow with that of the host.
 struct HostReport {
     /// Compat(0.1.0): OldClient stands for a `nesoi run` of that release.
     enum class Support : quint8 { OldClient, NoReload, TriesCandidates }; ///< From `nesoi_rollout`.
@@ -84,7 +86,6 @@ struct HostReport {
     bool isUnproven = false; ///< From `nesoi_unproven`: it cannot show that its program has loaded a file.
     QByteArray usedVersion{};
     QByteArray trialId{}; ///< From `nesoi_trial`. It changes if `nesoi run` is started again.
-    std::vector<QByteArray> labels{};
     QByteArray refusedVersion{}; ///< Empty if the host has refused nothing.
     RolloutHost refusal{};
     QByteArray stoppedVersion{}; ///< The rollout during which it was told to stop while it was healthy.

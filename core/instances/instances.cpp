@@ -47,63 +47,16 @@ QString explainKill(const Record &host)
     return sentence.type == ConfigValue::Type::String ? shortenDetail("Last restart: " + sentence.text) : QString();
 }
 
-/// Returns the hosts of a subject, or their health reports. Some may only mention an application.
-std::vector<RecordPointer> recordsOfInstances(const Store &store, const ResourcePath &subject, ResourceKind kind)
-{
-    if (subject.kind() == ResourceKind::Application)
-        return store.recordsMentioning(subject, kind);
-    if (subject.kind() == ResourceKind::Service && kind == ResourceKind::Host)
-        return store.members(subject, {}).records;
-    return store.liveRecords(kind, subject.text() + '/');
-}
-
-std::vector<ResourcePath> findHostPaths(const Store &store, const ResourcePath &subject, const InstanceQuery &query)
-{
-    if (subject.kind() == ResourceKind::Host)
-        return {subject};
-    std::vector<ResourcePath> paths;
-    for (const ResourceKind kind : {ResourceKind::Host, ResourceKind::Health}) {
-        for (const RecordPointer &record : recordsOfInstances(store, subject, kind)) {
-            if (!query.filter || query.filter(*record))
-                paths.push_back(kind == ResourceKind::Host ? record->path() : record->path().collection());
-        }
-    }
-    std::ranges::sort(paths, {}, [](const ResourcePath &path) {
-        return std::pair(asStd(QByteArrayView(path.text()).chopped(path.name().size() + 1)), asStd(path.name()));
-    });
-    paths.erase(std::unique(paths.begin(), paths.end()), paths.end());
-    return paths;
-}
-
-bool hasSameRecords(const Instance &left, const Instance &right)
-{
-    const auto changedAt = [](const RecordPointer &host) { return host ? host->changedAt : HybridTime(); };
-    return left.report == right.report && changedAt(left.host) == changedAt(right.host);
-}
-
-/// Returns false if the instance has nothing to do with the application. earlier: may be null.
-bool readUseOfApplication(const Store &store, const ResourcePath &application, const Instance *earlier,
-                          Instance &instance)
-{
-    const Record &record = instance.host ? *instance.host : *instance.report; // Only a host says what it supports.
-    if (earlier && hasSameRecords(*earlier, instance)) {
-        instance.use = earlier->use;
-        instance.versions = earlier->versions;
-        instance.writer = earlier->writer;
-    } else {
-        instance.use = HostReport::parse(record, application);
-        instance.versions = ReportedVersions::parse(instance.attributes())[application];
-    }
-    instance.isTrusted = instance.writer.passes(store, record, instance.path, application)
-        && (!instance.report || instance.mayRead(store, application));
-    return instance.use || instance.versions != ReportedVersions();
-}
-
 } // namespace
 
-std::string Instance::siteAmong(const WaveLabels &labels) const
+std::vector<std::string> Instance::labels() const
 {
-    return use ? labels.siteOf(use->labels).label : std::string();
+    return labelsOfInstance(host ? *host : *report);
+}
+
+std::string Instance::siteAmong(const WaveLabels &sites) const
+{
+    return use && !sites.entries.empty() ? sites.siteOf(labels()).label : std::string();
 }
 
 const Record &Instance::attributes() const
@@ -148,15 +101,31 @@ qint64 Instance::startTimeout() const
     return std::max({Rollout::defaultTimeout, startTimeoutIn(host), startTimeoutIn(report)});
 }
 
-std::optional<Instance> instanceAt(const Store &store, const IsHostAlive &isAlive, const ResourcePath &host, qint64 now)
+bool Instance::readUse(const ResourcePath &application)
 {
+    // Only a host says what it supports.
+    std::optional<HostReport> parsed = HostReport::parse(host ? *host : *report, application);
+    use = parsed ? std::make_shared<const HostReport>(*std::move(parsed)) : nullptr;
+    versions = ReportedVersions::of(attributes(), application);
+    return use || versions != ReportedVersions();
+}
+
+bool Instance::checkTrust(const Store &store, const ResourcePath &application, WriterCheck &writer) const
+{
+    return writer.passes(store, host ? *host : *report, path, application) && (!report || mayRead(store, application));
+}
+
+std::optional<Instance> instanceAt(const Store &store, const IsHostAlive &isAlive, const ResourcePath &host, qint64 now,
+                                   const IsPartVisible &isVisible)
+{
+    const auto isShown = [&isVisible](const RecordPointer &part) { return part && (!isVisible || isVisible(*part)); };
     const RecordPointer latest = store.findIncludingTombstone(host);
     const RecordPointer maintenance = store.maintenanceOf(host);
     Instance instance{.path = host,
                       .host = latest && !latest->isTombstone() ? latest : RecordPointer(),
                       .isOutOfService = bool(maintenance)};
     RecordPointer report = store.find(host.part(ResourceKind::Health));
-    if (report && endOfHealthReport(*report) <= now)
+    if (!isShown(report) || endOfHealthReport(*report) <= now)
         report.reset();
     if (report && conditionsIn(*report).contains(InstanceCondition::NameShared))
         instance.rival.swap(report);
@@ -165,7 +134,7 @@ std::optional<Instance> instanceAt(const Store &store, const IsHostAlive &isAliv
 
     if (instance.host && isAlive(host)) {
         instance.state = maintenance ? InstanceState::Disabled : InstanceState::Serving;
-        instance.since = (maintenance ? maintenance : latest)->changedAt.toMicroseconds();
+        instance.since = (isShown(maintenance) ? maintenance : latest)->changedAt.toMicroseconds();
         return instance;
     }
     if (instance.host) {
@@ -182,33 +151,60 @@ std::optional<Instance> instanceAt(const Store &store, const IsHostAlive &isAliv
     return instance.host || instance.report ? std::optional(instance) : std::nullopt;
 }
 
-std::vector<Instance> instancesOf(const Store &store, const IsHostAlive &isAlive, const ResourcePath &subject,
-                                  const InstanceQuery &query)
+InstanceRange::InstanceRange(const Store &store, IsHostAlive isAlive, ResourcePath subject, InstanceQuery query)
+    : m_store(store)
+    , m_isAlive(std::move(isAlive))
+    , m_subject(std::move(subject))
+    , m_query(std::move(query))
+    , m_hosts(store, m_subject, m_query.filter, m_query.after)
 {
-    std::vector<Instance> instances;
-    for (const ResourcePath &path : findHostPaths(store, subject, query)) {
-        std::optional<Instance> instance = instanceAt(store, isAlive, path, query.now);
-        if (!instance || (query.filter && !query.filter(instance->host ? *instance->host : *instance->report)))
-            continue;
-        const Instance *earlier = query.earlier ? query.earlier(path) : nullptr;
-        if (subject.kind() != ResourceKind::Application || !query.readsUse
-            || readUseOfApplication(store, subject, earlier, *instance))
-            instances.push_back(*std::move(instance));
-    }
-    return instances;
+    advance();
 }
 
-std::set<ResourcePath> servicesUsing(const Store &store, const ResourcePath &application)
+std::optional<Instance> InstanceRange::find(const ResourcePath &host) const
+{
+    std::optional<Instance> instance = instanceAt(m_store, m_isAlive, host, m_query.now, m_query.isVisible);
+    if (!instance || (m_query.filter && !m_query.filter(instance->host ? *instance->host : *instance->report)))
+        return std::nullopt;
+    if (m_subject.kind() != ResourceKind::Application || !m_query.readsUse)
+        return instance;
+    if (!instance->readUse(m_subject))
+        return std::nullopt;
+    WriterCheck writer;
+    instance->isTrusted = instance->checkTrust(m_store, m_subject, writer);
+    return instance;
+}
+
+void InstanceRange::advance()
+{
+    m_current.reset();
+    while (!m_current) {
+        const std::optional<ResourcePath> host = m_hosts.takeNext();
+        if (!host)
+            return;
+        m_current = find(*host);
+    }
+}
+
+InstanceRange instancesOf(const Store &store, const IsHostAlive &isAlive, const ResourcePath &subject,
+                          const InstanceQuery &query)
+{
+    return {store, isAlive, subject, query};
+}
+
+void forEachServiceUsing(const Store &store, const ResourcePath &application,
+                         const std::function<void(const ResourcePath &service)> &visit)
 {
     const IsHostAlive isNeverAlive = [](const ResourcePath &) { return false; }; // So a refused token shows at once.
-    std::set<ResourcePath> services;
-    for (const ResourcePath &host : findHostPaths(store, application, {})) {
-        auto instance = services.contains(host.collection()) ? std::nullopt : instanceAt(store, isNeverAlive, host);
-        if (instance && readUseOfApplication(store, application, nullptr, *instance)
-            && (instance->isTrusted || instance->tokenRefusal))
-            services.insert(host.collection());
+    std::optional<ResourcePath> last;
+    InstanceHosts hosts(store, application);
+    while (const std::optional<ResourcePath> host = hosts.takeNext()) {
+        auto instance = host->collection() == last ? std::nullopt : instanceAt(store, isNeverAlive, *host);
+        WriterCheck writer;
+        if (instance && instance->readUse(application)
+            && (instance->tokenRefusal || instance->checkTrust(store, application, writer)))
+            visit(last.emplace(host->collection()));
     }
-    return services;
 }
 
 qint64 endOfHealthReport(const Record &report)

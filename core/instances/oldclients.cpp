@@ -41,7 +41,7 @@ bool ignoresSpelling(const Record &host)
 std::vector<std::string> patchNamesOfOldInstance(const Record &host, const ResourcePath &application)
 {
     const auto report = ignoresSpelling(host) ? HostReport::parse(host, application) : std::nullopt;
-    return report ? patchNames(report->labels, asStd(host.name())) : std::vector<std::string>();
+    return report ? patchNames(labelsOfInstance(host), asStd(host.name())) : std::vector<std::string>();
 }
 
 } // namespace nesoi

@@ -23,16 +23,19 @@ bool blamesVersion(const RefusalRule &rule, const ReportedVersions &versions, co
     return versions.blames(application) && (rule.isBlamed || !needsSecondTrial);
 }
 
-RefusalRule findRefusalRule(const Store &store, const Record &application, const std::vector<Instance> &instances)
+RefusalRule findRefusalRule(const Store &store, const IsHostAlive &isAlive, const Record &application)
 {
     RefusalRule rule{CountingServices(store, application.path(), CountingServices::Purpose::Reverts)};
-    const auto isReported = [&](TurnState state) {
-        return std::ranges::any_of(instances, [&](const Instance &instance) {
-            return instance.runs() && instance.versions.turnFor(application) == state
-                && rule.counting.includesHost(instance.path);
-        });
-    };
-    rule.isBlamed = isReported(TurnState::Blamed) && !isReported(TurnState::Cleared);
+    const auto takesTurns
+        = [](const Record &host) { return !topLevelMember(host.body(), host_attribute::turn).isNull(); };
+    bool isCleared = false;
+    for (const Instance &instance : instancesOf(store, isAlive, application.path(), {.filter = takesTurns})) {
+        if (!instance.runs() || !rule.counting.includesHost(instance.path))
+            continue;
+        rule.isBlamed = rule.isBlamed || instance.versions.turnFor(application) == TurnState::Blamed;
+        isCleared = isCleared || instance.versions.turnFor(application) == TurnState::Cleared;
+    }
+    rule.isBlamed = rule.isBlamed && !isCleared;
     return rule;
 }
 
@@ -54,9 +57,8 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
     }
     if (tally.refused == 0)
         return tally;
-    const std::vector<Instance> all = instancesOf(store, isAlive, path);
-    tally.rule = findRefusalRule(store, application, all);
-    for (const Instance &instance : all) {
+    tally.rule = findRefusalRule(store, isAlive, application);
+    for (const Instance &instance : instancesOf(store, isAlive, path)) {
         const ReportedVersions &versions = instance.versions;
         if (!instance.isTrusted || !tally.rule.counting.includesHost(instance.path))
             continue;
@@ -89,12 +91,13 @@ std::vector<ResourcePath> RefusalTally::findCompanions(const Store &store, const
     const auto counts = [&](const Record &host, const ReportedVersions &versions, const Record &other) {
         const auto [entry, isNew] = rules.try_emplace(other.path());
         if (isNew)
-            entry->second = findRefusalRule(store, other, instancesOf(store, isAlive, other.path()));
+            entry->second = findRefusalRule(store, isAlive, other);
         return entry->second.counting.includesHost(host.path()) && blamesVersion(entry->second, versions, other);
     };
+    const auto exists = [&store](const ResourcePath &path) { return store.holds(path); };
     std::map<ResourcePath, qint64> votes;
     for (const RecordPointer &host : returned) {
-        for (const auto &[path, versions] : ReportedVersions::parse(*host)) {
+        for (const auto &[path, versions] : ReportedVersions::parse(*host, exists)) {
             const RecordPointer other = store.find(path);
             if (other && path != application.path() && !versions.isOnlyWaiting())
                 votes[path] += versions.refuses(*other) && counts(*host, versions, *other) ? 1 : -1;

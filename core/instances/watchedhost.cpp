@@ -6,6 +6,7 @@
 #include "store/expiryindex.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -19,12 +20,14 @@ std::vector<WatchedHost> WatchedHost::allOf(const Rollout &rollout)
     for (const RolloutHost &host : rollout.skipped)
         skipped.insert(host.path);
     const SiteIndex sites(rollout.waves);
+    std::set<QByteArray> services; // The hosts share these names.
     std::vector<WatchedHost> hosts;
+    hosts.reserve(size_t(std::ranges::distance(rollout.steps | std::views::join)));
     for (size_t step = 0; step < rollout.steps.size(); ++step) {
         for (const ResourcePath &path : rollout.steps[step]) {
             const RolloutSite &site = sites.of(asStd(path.text()));
             hosts.push_back({.path = path,
-                             .service = path.collection().name().toByteArray(),
+                             .service = *services.insert(path.collection().name().toByteArray()).first,
                              .site = site.label,
                              .wave = site.wave,
                              .step = int(step) + 1,
@@ -43,11 +46,13 @@ void WatchedHost::read(const Store &store, const IsHostAlive &hasNotExpired, con
     };
     const RecordPointer latest = store.findIncludingTombstone(path);
     const RecordPointer before = std::exchange(record, ifItCounts(latest, writerOfHost));
-    if (!record) {
-        attributes.reset();
-    } else if (!before || before->changedAt != record->changedAt) {
-        attributes = HostReport::parse(*record, application);
-        ttl = lifetimeOf(record->body()).ttl;
+    if (!record || !before || before->changedAt != record->changedAt) {
+        const auto attributes = record ? HostReport::parse(*record, application) : std::nullopt;
+        used = attributes ? attributes->usedVersion : QByteArray();
+        reportedTrial = attributes ? attributes->trialId : QByteArray();
+        const bool hasRefused = attributes && !attributes->refusedVersion.isEmpty();
+        refusing = hasRefused ? std::make_shared<const HostReport>(*attributes) : nullptr;
+        ttl = record ? lifetimeOf(record->body()).ttl : ttl;
     }
     hasNewSign = record && lastSign != HybridTime() && record->updatedAt() > lastSign;
     if (latest)
@@ -56,14 +61,16 @@ void WatchedHost::read(const Store &store, const IsHostAlive &hasNotExpired, con
 
     const RecordPointer reported
         = takesTurns ? ifItCounts(store.find(path.part(ResourceKind::Report)), writerOfReport) : RecordPointer();
-    if (std::exchange(reportRecord, reported) != reported)
-        report = reported ? HostReport::parse(*reported, application) : std::nullopt;
+    if (std::exchange(reportRecord, reported) != reported) {
+        const auto parsed = reported ? HostReport::parse(*reported, application) : std::nullopt;
+        report = parsed ? std::make_shared<const HostReport>(*parsed) : nullptr;
+    }
 }
 
 std::optional<RolloutHost> WatchedHost::refusalOf(const QByteArray &version) const
 {
-    if (attributes && attributes->refusedVersion == version)
-        return attributes->refusal;
+    if (refusing && refusing->refusedVersion == version)
+        return refusing->refusal;
     return report && report->refusedVersion == version ? std::optional(report->refusal) : std::nullopt;
 }
 

@@ -9,6 +9,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -17,7 +18,7 @@
 namespace nesoi
 {
 
-/// What the leader knows about one host in the steps of a rollout.
+/// What the leader knows about one host in the steps of a rollout. A watch needs about 1 KB for each, of any size.
 struct WatchedHost {
     /// The first reading of a host parses it. So a watch adds at most this number of hosts in each update, or the
     /// driver would take its own work for a pause of the node.
@@ -33,12 +34,14 @@ struct WatchedHost {
 
     RecordPointer record{}; ///< Null while it is not registered, or does not pass its WriterCheck.
     bool isAlive = false; ///< It is registered, and has not expired.
-    std::optional<HostReport> attributes{}; ///< Of the record.
+    QByteArray used{}; ///< HostReport::usedVersion of the record.
+    QByteArray reportedTrial{}; ///< Its HostReport::trialId.
+    std::shared_ptr<const HostReport> refusing{}; ///< Its attributes; null unless it has refused a version.
     HybridTime lastSign{}; ///< The time of the last known heartbeat, also if the host is deleted.
     bool hasNewSign = false; ///< A heartbeat has arrived between the last two readings.
     std::optional<qint64> ttl{}; ///< Of its last record.
     RecordPointer reportRecord{}; ///< /srv/SERVICE/HOST/report
-    std::optional<HostReport> report{};
+    std::shared_ptr<const HostReport> report{};
     WriterCheck writerOfHost{};
     WriterCheck writerOfReport{};
 
@@ -47,7 +50,7 @@ struct WatchedHost {
 
     void read(const Store &store, const IsHostAlive &hasNotExpired, const ResourcePath &application);
 
-    [[nodiscard]] QByteArray usedVersion() const { return attributes ? attributes->usedVersion : QByteArray(); }
+    [[nodiscard]] const QByteArray &usedVersion() const { return used; }
     [[nodiscard]] std::optional<RolloutHost> refusalOf(const QByteArray &version) const;
     /// Returns whether it has a report, and has sent no heartbeat since.
     [[nodiscard]] bool isReportLatest() const { return report && lastSign < reportRecord->time; }

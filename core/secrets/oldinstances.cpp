@@ -26,8 +26,8 @@ std::optional<Problem> checkInstancesWithout(const char *attribute, const Secret
     if (keys.empty())
         return std::nullopt;
     const auto isOld = [attribute](const Record &host) { return topLevelMember(host.body(), attribute).isNull(); };
-    const std::vector<Instance> instances = instancesOf(store, isAlive, application.path, {.filter = isOld});
-    const auto document = parseStrictJson(instances.empty() ? "" : asStd(application.text));
+    InstanceRange instances = instancesOf(store, isAlive, application.path, {.filter = isOld});
+    const auto document = parseStrictJson(instances.isEmpty() ? "" : asStd(application.text));
     if (!document)
         return std::nullopt;
     const auto hasSecret = [&keys](const ConfigValue &value) {
@@ -40,7 +40,7 @@ std::optional<Problem> checkInstancesWithout(const char *attribute, const Secret
     for (const Instance &instance : instances) {
         const ResourcePath &path = instance.path;
         if (instance.runs() && !instance.isOutOfService && counting.includesHost(path)
-            && (isForAll || std::ranges::any_of(patchNames(instance.use->labels, asStd(path.name())), patchHasSecret)))
+            && (isForAll || std::ranges::any_of(patchNames(instance.labels(), asStd(path.name())), patchHasSecret)))
             found.add(path.text());
     }
     if (found.isEmpty())

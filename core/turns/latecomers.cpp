@@ -125,7 +125,7 @@ Latecomers::Queue Latecomers::beginQueue(const Record &application) const
     // Another node may have given these hosts their turn.
     for (const RecordPointer &deleted : guessRestarts(m_store, application.time))
         queue.members.emplace(deleted->path().text(),
-                              Member{.instance = {deleted->path()}, .seenAt = deleted->time.toMicroseconds()});
+                              Member{.path = deleted->path(), .seenAt = deleted->time.toMicroseconds()});
     return queue;
 }
 
@@ -136,27 +136,8 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
     queue.common.isPaused = rollout && rolloutBaseOf(rollout->body()) == queue.version
         && !isRolloutSettled(*rollout, application, turnsIn(m_store.find(path.part(ResourceKind::Turns))));
     queue.readAt = now;
-    const auto earlier = [&queue](const ResourcePath &host) {
-        const auto member = queue.members.find(host.text());
-        return member == queue.members.end() ? nullptr : &member->second.instance;
-    };
-    for (const Instance &instance : instancesOf(m_store, m_isAlive, path, {.now = now, .earlier = earlier})) {
-        const bool isChanging
-            = instance.state == InstanceState::Restarting || instance.versions.lateState == LateState::Trying;
-        if (!instance.isTrusted || instance.state == InstanceState::Stopped) {
-            queue.members.erase(instance.path.text());
-        } else if (instance.use && (instance.host || isChanging)) {
-            Group &group = queue.groups[{instance.path.collection(), instance.siteAmong(queue.labels)}];
-            queue.members.insert_or_assign(instance.path.text(),
-                                           Member{.instance = instance,
-                                                  .group = &group,
-                                                  .hasRefused = instance.versions.blames(*application),
-                                                  .cannotWrite = instance.versions.cannotWrite(*application),
-                                                  .seenAt = instance.host ? now : instance.since,
-                                                  .timeout = queue.timeoutOf(instance),
-                                                  .rankInService = m_services.rankOf(instance.path, now)});
-        }
-    }
+    for (Instance &instance : instancesOf(m_store, m_isAlive, path, {.now = now, .readsUse = false}))
+        readMember(queue, *application, instance);
     std::erase_if(queue.members, [&](const auto &entry) {
         return !isWithinPatience(queue.common, entry.second.timeout, now - entry.second.seenAt);
     });
@@ -170,31 +151,70 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
         count(queue, *member);
 }
 
+void Latecomers::readMember(Queue &queue, const Record &application, Instance &instance)
+{
+    const ResourcePath path = application.path();
+    const auto known = queue.members.find(instance.path.text());
+    Member member = known == queue.members.end() ? Member{instance.path} : known->second;
+    if (instance.state == InstanceState::Stopped || !instance.checkTrust(m_store, path, member.writer)) {
+        queue.members.erase(instance.path.text());
+        return;
+    }
+    const std::pair changedAt(instance.host ? instance.host->changedAt : HybridTime(),
+                              instance.report ? instance.report->time : HybridTime());
+    if (!member.group || member.changedAt != changedAt) {
+        if (!instance.readUse(path) || !instance.use)
+            return;
+        member = parseMember(queue, application, instance);
+        member.changedAt = changedAt;
+    }
+    if (!instance.host && instance.state != InstanceState::Restarting && !member.isTrying)
+        return;
+    member.hasHost = bool(instance.host);
+    member.isAlive = instance.isAlive();
+    member.seenAt = instance.host ? queue.readAt : instance.since;
+    member.timeout = queue.timeoutOf(instance);
+    member.rankInService = m_services.rankOf(instance.path, queue.readAt);
+    queue.members.insert_or_assign(member.path.text(), member);
+}
+
+Latecomers::Member Latecomers::parseMember(Queue &queue, const Record &application, const Instance &instance)
+{
+    const std::string_view used = asStd(instance.use->usedVersion);
+    return {.path = instance.path,
+            .group = &queue.groups[{instance.path.collection(), instance.siteAmong(queue.labels)}],
+            .lateState = instance.use->lateState,
+            .isTrying = instance.versions.lateState == LateState::Trying,
+            .hasStoredVersion = used == queue.common.version,
+            .hasLaterVersion = used > queue.common.version,
+            .hasRefused = instance.versions.blames(application),
+            .cannotWrite = instance.versions.cannotWrite(application)};
+}
+
 /// Call it in the order of the queue.
 void Latecomers::count(Queue &queue, Member &member)
 {
-    const ResourcePath &host = member.instance.path;
+    const ResourcePath &host = member.path;
     member.waitersAhead.reset();
     if (!member.group) {
         ++queue.strangers[host.collection()];
         return;
     }
-    const HostReport &report = *member.instance.use;
     Group &group = *member.group;
-    const bool isDeleted = !member.instance.host || member.seenAt != queue.readAt;
-    const bool isChanging = report.lateState == LateState::Trying
-        || (isDeleted && (member.hasRefused || asStd(report.usedVersion) != queue.common.version));
-    if (!isChanging && (isDeleted || !member.instance.isAlive()))
+    const bool isDeleted = !member.hasHost || member.seenAt != queue.readAt;
+    const bool isChanging
+        = member.lateState == LateState::Trying || (isDeleted && (member.hasRefused || !member.hasStoredVersion));
+    if (!isChanging && (isDeleted || !member.isAlive))
         return;
     ++group.size;
     group.timeout = std::max(group.timeout, member.timeout);
-    const bool hasMissedRollback = !member.hasRefused && !member.cannotWrite && !report.lateState
-        && asStd(report.usedVersion) > queue.common.version;
+    const bool hasMissedRollback
+        = !member.hasRefused && !member.cannotWrite && !member.lateState && member.hasLaterVersion;
     if (member.hasRefused)
         group.refusedBy = host.text().toStdString();
     if (isChanging || hasMissedRollback)
         ++group.changing;
-    else if (report.lateState && !member.hasRefused)
+    else if (member.lateState && !member.hasRefused)
         member.waitersAhead = group.waiting++;
 }
 

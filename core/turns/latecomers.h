@@ -18,6 +18,7 @@ namespace nesoi
 [[nodiscard]] QByteArray withLatecomerRules(const QByteArray &fields, const Rollout &rollout);
 
 /// Tells latecomers their places. It reads the hosts of an application at most once a second, and only while they ask.
+/// The queue of an application needs about 270 bytes for each instance.
 ///
 /// Not thread-safe.
 class Latecomers
@@ -46,10 +47,19 @@ private:
 
     /// The host of an older instance is deleted without a report while it restarts, so a queue remembers it.
     struct Member {
-        Instance instance;
+        ResourcePath path;
+        /// The last change of its host, and the time of its report. It is parsed again only if they differ.
+        std::pair<HybridTime, HybridTime> changedAt{};
+        WriterCheck writer{};
         Group *group = nullptr; ///< Null if its site is unknown.
+        std::optional<LateState> lateState{}; ///< HostReport::lateState
+        bool isTrying = false; ///< Instance::attributes() say so.
+        bool hasStoredVersion = false;
+        bool hasLaterVersion = false;
         bool hasRefused = false; ///< It blames the stored version.
         bool cannotWrite = false; ///< It has failed to write that version.
+        bool hasHost = false;
+        bool isAlive = false;
         qint64 seenAt = 0;
         std::chrono::milliseconds timeout{}; ///< Queue::timeoutOf()
         std::optional<size_t> rankInService{};
@@ -74,6 +84,8 @@ private:
 
     [[nodiscard]] Queue beginQueue(const Record &application) const;
     void readHosts(Queue &queue, const RecordPointer &application, qint64 now);
+    void readMember(Queue &queue, const Record &application, Instance &instance);
+    [[nodiscard]] static Member parseMember(Queue &queue, const Record &application, const Instance &instance);
     static void count(Queue &queue, Member &member);
 
     const Store &m_store;

@@ -20,15 +20,24 @@ namespace
 /// A deploy stops the next instance soon after this one is back, and a turn must not get in between.
 constexpr qint64 deployPause = 10'000'000;
 
-void readAttributes(const Store &store, QueueMember &member)
+void readAttributes(const Store &store, SharedVersions &shared, QueueMember &member)
 {
     const Record &record = member.instance.attributes();
     member.changedAt = record.changedAt;
-    member.versions = ReportedVersions::parse(record);
-    std::erase_if(member.versions, [&](const auto &entry) { return !member.instance.mayRead(store, entry.first); });
+    member.versions = shared.share(ReportedVersions::parse(record, [&](const ResourcePath &application) {
+        if (!member.instance.mayRead(store, application))
+            return false;
+        const bool exists = store.holds(application);
+        if (!exists)
+            member.changedAt = {}; // The application may yet arrive.
+        return exists;
+    }));
     member.labels.clear();
-    for (const ConfigValue &label : entriesOf(record, "labels"))
-        member.labels.push_back(label.text);
+    for (const std::string &label : labelsOfInstance(record)) {
+        if (label.find(' ') == std::string::npos)
+            member.labels.append(member.labels.empty() ? "" : " ").append(label);
+    }
+    member.labels.shrink_to_fit();
     member.doubt
         = parseEnumName<DoubtState>(doubtStateNames, asStd(plainStringIn(record.body(), host_attribute::doubt)));
     member.awaitsHostsSince = parseMoment(plainStringIn(record.body(), host_attribute::hostsTurn).toByteArray());
@@ -41,7 +50,17 @@ void readAttributes(const Store &store, QueueMember &member)
 
 } // namespace
 
-void QueueMember::read(const Store &store, const Instance &latest, qint64 now)
+SharedVersions::Pointer SharedVersions::share(ReportedVersions::Map versions)
+{
+    return *m_all.insert(std::make_shared<const ReportedVersions::Map>(std::move(versions))).first;
+}
+
+void SharedVersions::forgetUnused()
+{
+    std::erase_if(m_all, [](const Pointer &versions) { return versions.use_count() == 1; });
+}
+
+void QueueMember::read(const Store &store, const Instance &latest, SharedVersions &shared, qint64 now)
 {
     instance = latest;
     seenAt = now;
@@ -56,10 +75,17 @@ void QueueMember::read(const Store &store, const Instance &latest, qint64 now)
         leftAt = std::min(servedAt, maintenance->changedAt.toMicroseconds());
     else
         leftAt = servedAt;
-    if (changedAt != instance.attributes().changedAt)
-        readAttributes(store, *this);
+    if (!versions || changedAt != instance.attributes().changedAt)
+        readAttributes(store, shared, *this);
     if (hasExited(instance.state) || (!instance.isAlive() && !instance.report))
         doubt.reset();
+    instance.host.reset();
+    instance.rival.reset();
+}
+
+std::string QueueMember::siteAmong(const WaveLabels &sites) const
+{
+    return sites.entries.empty() ? std::string() : sites.siteOf(QByteArray::fromStdString(labels).split(' ')).label;
 }
 
 void QueueMember::decideUse(bool isTrying, bool refuses, qint64 longestStart, qint64 now)

@@ -22,9 +22,26 @@ enum class BudgetUse : quint8 {
     Absence, ///< It has just served, and something else has stopped or disabled it.
 };
 
+/// Keeps equal versions only once, because most instances of a service report the same ones.
+class SharedVersions
+{
+public:
+    using Pointer = std::shared_ptr<const ReportedVersions::Map>;
+
+    [[nodiscard]] Pointer share(ReportedVersions::Map versions);
+    void forgetUnused();
+
+private:
+    struct ByValue {
+        bool operator()(const Pointer &left, const Pointer &right) const { return *left < *right; }
+    };
+
+    std::set<Pointer, ByValue> m_all;
+};
+
 /// An instance in the queue of its service. Times are the cluster's, in microseconds since 1970.
 struct QueueMember {
-    Instance instance;
+    Instance instance; ///< Without the record of its host, which each heartbeat replaces.
     qint64 seenAt = 0;
     qint64 servedAt = 0; ///< When its host was last known to be alive
     qint64 leftAt = 0; ///< The same, or when it was taken out of service if that was earlier
@@ -33,8 +50,8 @@ struct QueueMember {
 
     // From its attributes:
     HybridTime changedAt{};
-    ReportedVersions::Map versions{}; ///< Only of the applications that its token may read.
-    std::vector<std::string> labels{};
+    SharedVersions::Pointer versions{}; ///< Only of the applications that exist, and that its token may read.
+    std::string labels{}; ///< Separated by spaces. A label with a space cannot be a site, and is left out.
     std::optional<DoubtState> doubt{};
     std::optional<qint64> awaitsHostsSince{}; ///< Set while a restart for new hosts waits for its turn.
     bool lacksSecret = false; ///< Such a refusal comes before any trial, and can end by itself.
@@ -49,12 +66,13 @@ struct QueueMember {
     qint64 downAt = 0; ///< That time
     std::optional<size_t> waitersAhead{};
 
-    void read(const Store &store, const Instance &latest, qint64 now);
+    void read(const Store &store, const Instance &latest, SharedVersions &shared, qint64 now);
     /// isTrying: it has a turn that it has reported, or that a rollout gives it. refuses: a stored version.
     /// longestStart: the longest start timeout in the service, because a new process may not know its own.
     void decideUse(bool isTrying, bool refuses, qint64 longestStart, qint64 now);
 
     [[nodiscard]] const QByteArray &host() const { return instance.path.text(); }
+    [[nodiscard]] std::string siteAmong(const WaveLabels &sites) const; ///< Empty if it is in none.
     [[nodiscard]] bool hasTurn() const { return use == BudgetUse::Turn; }
     [[nodiscard]] bool isDownTooLong(qint64 now) const;
     /// Returns whether something else has just stopped it, and its program has not been started again.

@@ -83,7 +83,7 @@ TurnPlace ServiceTurns::placeOf(const Record &application, const ResourcePath &h
         return place;
 
     const auto entry = queue.members.find(host.text());
-    const bool isUser = entry != queue.members.end() && entry->second.versions.contains(change->first);
+    const bool isUser = entry != queue.members.end() && entry->second.versions->contains(change->first);
     place.isServiceDown = queue.isDown;
     change->second.describe(isUser ? &entry->second : nullptr, place);
     if (!place.isUntried) // The start may have become slower, which those before it have found out.
@@ -127,6 +127,7 @@ ServiceTurns::Queue &ServiceTurns::queueOf(const ResourcePath &service, qint64 n
     if (std::abs(now - m_sweptAt) >= serviceReadingPause) {
         std::erase_if(m_queues,
                       [now](const auto &entry) { return std::abs(now - entry.second.readAt) > maxServiceBreak; });
+        m_seats.forgetUnused();
         m_sweptAt = now;
     }
     Queue &queue = m_queues[service];
@@ -136,10 +137,11 @@ ServiceTurns::Queue &ServiceTurns::queueOf(const ResourcePath &service, qint64 n
     queue.readAt = now;
     readMembers(queue, service);
     readChanges(queue);
+    queue.versions.forgetUnused();
     countBudget(queue, restartBudgetOf(m_store, service).value_or(shareWithoutBudget));
     const std::vector<QueueMember *> members = inQueueOrder(queue.members, now);
     for (const QueueMember *member : members) {
-        for (const auto &[application, versions] : member->versions)
+        for (const auto &[application, versions] : *member->versions)
             queue.changes.at(application).count(*member, versions);
     }
     for (auto &[application, change] : queue.changes)
@@ -153,7 +155,7 @@ void ServiceTurns::readMembers(Queue &queue, const ResourcePath &service) const
     const qint64 now = queue.readAt;
     for (const Instance &instance : instancesOf(m_store, m_isAlive, service, {.now = now}))
         queue.members.try_emplace(instance.path.text(), QueueMember{instance})
-            .first->second.read(m_store, instance, now);
+            .first->second.read(m_store, instance, queue.versions, now);
     // The deletion of a host can arrive before the report of its restart.
     std::erase_if(queue.members, [now](const auto &entry) {
         const QueueMember &member = entry.second;
@@ -168,19 +170,25 @@ void ServiceTurns::readMembers(Queue &queue, const ResourcePath &service) const
 }
 
 /// Afterwards the members name only applications that exist.
-void ServiceTurns::readChanges(Queue &queue) const
+void ServiceTurns::readChanges(Queue &queue)
 {
     const std::map<ResourcePath, VersionTurns> last = std::exchange(queue.changes, {});
     for (auto &[host, member] : queue.members) {
-        for (const auto &[path, versions] : member.versions) {
+        for (const auto &[path, versions] : *member.versions) {
             const auto known = last.find(path);
             if (RecordPointer application = queue.changes.contains(path) ? RecordPointer() : m_store.find(path))
                 queue.changes.try_emplace(path, m_store, std::move(application),
-                                          known == last.end() ? nullptr : &known->second, m_order, queue.readAt);
+                                          known == last.end() ? nullptr : &known->second, m_seats, m_order,
+                                          queue.readAt);
         }
-        if (std::erase_if(member.versions, [&](const auto &entry) { return !queue.changes.contains(entry.first); }) > 0)
-            member.changedAt = {}; // The application may yet arrive.
-        member.cannotWrite = std::ranges::any_of(member.versions, [&queue](const auto &entry) {
+        const auto isDeleted = [&queue](const auto &entry) { return !queue.changes.contains(entry.first); };
+        if (std::ranges::any_of(*member.versions, isDeleted)) {
+            ReportedVersions::Map existing = *member.versions;
+            std::erase_if(existing, isDeleted);
+            member.versions = queue.versions.share(std::move(existing));
+            member.changedAt = {}; // The application may return.
+        }
+        member.cannotWrite = std::ranges::any_of(*member.versions, [&queue](const auto &entry) {
             return entry.second.cannotWrite(queue.changes.at(entry.first).application());
         });
     }
@@ -227,7 +235,7 @@ void ServiceTurns::decideUse(Queue &queue, QueueMember &member)
     bool isTrying = false;
     bool refuses = false;
     bool isInRollout = false;
-    for (const auto &[application, versions] : member.versions) {
+    for (const auto &[application, versions] : *member.versions) {
         const VersionTurns &change = queue.changes.at(application);
         // A second trial can last for minutes, in which the instance serves.
         const bool isSettled = instance.isAlive() && versions.turnState == TurnState::Retrying
@@ -253,7 +261,7 @@ void ServiceTurns::enqueue(Queue &queue, const std::vector<QueueMember *> &membe
         std::optional<Admitted> entry;
         if (member->awaitsHostsSince && member->instance.isAlive() && m_order == TurnOrder::LongestWait)
             entry = {member, member->goesLast, *member->awaitsHostsSince};
-        for (const auto &[application, versions] : member->versions) {
+        for (const auto &[application, versions] : *member->versions) {
             const VersionTurns::Waiter *waiter = queue.changes.at(application).waiterOf(*member);
             if (waiter && waiter->isAdmitted && (!entry || waiter->since < entry->since))
                 entry = {member, waiter->goesLast, waiter->since};

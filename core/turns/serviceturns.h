@@ -16,7 +16,8 @@ namespace nesoi
 
 /// The gate for all interruptions of a service. It has one queue for each service, across its applications and the
 /// hosts in its templates (docs/internals/turns.md). It reads the instances of a service at most once a second, and
-/// only while it is asked.
+/// only while it is asked. A queue needs about 500 bytes and the labels for each instance, and 200 bytes for each
+/// application of an instance whose versions no other one has.
 ///
 /// Times are the cluster's, in microseconds since 1970. Not thread-safe.
 class ServiceTurns
@@ -46,6 +47,7 @@ private:
     struct Queue {
         qint64 readAt = 0;
         std::map<QByteArray, QueueMember> members{}; ///< By their paths.
+        SharedVersions versions{};
         std::map<ResourcePath, VersionTurns> changes{}; ///< By their applications.
         Activity activity{};
         qint64 longestStart = 0; ///< The longest start timeout of those that serve, or have done so recently
@@ -58,7 +60,7 @@ private:
 
     [[nodiscard]] Queue &queueOf(const ResourcePath &service, qint64 now);
     void readMembers(Queue &queue, const ResourcePath &service) const;
-    void readChanges(Queue &queue) const;
+    void readChanges(Queue &queue);
     static void countBudget(Queue &queue, InstanceShare budget);
     static void decideUse(Queue &queue, QueueMember &member);
     void enqueue(Queue &queue, const std::vector<QueueMember *> &members) const;
@@ -67,6 +69,7 @@ private:
     const IsHostAlive m_isAlive;
     TurnOrder m_order = TurnOrder::LongestWait;
     std::map<ResourcePath, Queue> m_queues; ///< By their services.
+    SharedSeats m_seats;
     qint64 m_sweptAt = 0;
 };
 

@@ -24,8 +24,22 @@ constexpr qint64 maxWaitOfMaster = 180'000'000;
 
 } // namespace
 
-VersionTurns::VersionTurns(const Store &store, RecordPointer application, const VersionTurns *last, TurnOrder order,
-                           qint64 now)
+std::shared_ptr<RolloutSeats> SharedSeats::of(const Record &rollout)
+{
+    std::shared_ptr<RolloutSeats> &seats = m_all[{rollout.path(), rollout.version()}];
+    if (!seats)
+        seats
+            = std::make_shared<RolloutSeats>(parseJsonOrNull(asStd(rollout.body()), {.maxDepth = maxStoredDepth + 1}));
+    return seats;
+}
+
+void SharedSeats::forgetUnused()
+{
+    std::erase_if(m_all, [](const auto &entry) { return entry.second.use_count() == 1; });
+}
+
+VersionTurns::VersionTurns(const Store &store, RecordPointer application, const VersionTurns *last, SharedSeats &seats,
+                           TurnOrder order, qint64 now)
     : m_application(std::move(application))
     , m_order(order)
     , m_now(now)
@@ -46,9 +60,7 @@ VersionTurns::VersionTurns(const Store &store, RecordPointer application, const 
     if (rolloutBaseOf(rollout->body()) != m_application->version() || isRolloutSettled(*rollout, m_application, turns))
         return;
     m_rollout = rollout;
-    m_seats = last && rollout == last->m_rollout
-        ? last->m_seats
-        : std::make_shared<RolloutSeats>(parseJsonOrNull(asStd(rollout->body()), {.maxDepth = maxStoredDepth + 1}));
+    m_seats = seats.of(*rollout);
     m_seats->setTurns(turns);
 }
 
@@ -78,7 +90,7 @@ void VersionTurns::count(const QueueMember &member, const ReportedVersions &vers
     const bool awaitsFirstTrial = turn == Waiting || turn == Held || waitsForLastVersion(versions);
     const bool cannotWrite = versions.cannotWrite(*m_application);
 
-    m_doubts[m_sites.siteOf(member.labels).label].count(instance, versions, member.doubt);
+    m_doubts[member.siteAmong(m_sites)].count(instance, versions, member.doubt);
     if (member.doubt)
         m_doubters.push_back(&member);
     m_scouts.count(member, versions, *m_application);
@@ -144,7 +156,7 @@ void VersionTurns::conclude()
 {
     std::ranges::sort(m_doubters, {}, &QueueMember::host);
     for (const QueueMember *member : std::exchange(m_doubters, {}))
-        m_doubts.at(m_sites.siteOf(member->labels).label).nominate(member->instance, *member->doubt);
+        m_doubts.at(member->siteAmong(m_sites)).nominate(member->instance, *member->doubt);
 
     const bool isOnlyMasterLeft = m_order == TurnOrder::LongestWait && m_hasNextCanary && !m_hasReplica;
     // A new process does not know that the last one has passed, as with a worker that recycles itself.
@@ -189,7 +201,7 @@ const VersionTurns::Waiter *VersionTurns::waiterOf(const QueueMember &member) co
 
 const Doubts &VersionTurns::doubtsOf(const QueueMember &member) const
 {
-    return m_doubts.at(m_sites.siteOf(member.labels).label);
+    return m_doubts.at(member.siteAmong(m_sites));
 }
 
 void VersionTurns::describe(const QueueMember *member, TurnPlace &place) const
@@ -204,7 +216,7 @@ void VersionTurns::describe(const QueueMember *member, TurnPlace &place) const
     if (!member)
         return;
 
-    const ReportedVersions &versions = member->versions.at(m_application->path());
+    const ReportedVersions &versions = member->versions->at(m_application->path());
     // After an exit, a new process asks. It would take a hold of the second trials for one of its first trial.
     const bool isSecond
         = versions.turnFor(*m_application) >= TurnState::Suspected && !hasExited(member->instance.state);

@@ -9,6 +9,7 @@
 
 #include <map>
 #include <memory>
+#include <utility>
 
 namespace nesoi
 {
@@ -17,6 +18,17 @@ namespace nesoi
 enum class TurnOrder : quint8 {
     LongestWait, ///< Masters come last.
     Names, ///< Compat(0.5.0): Its nodes also require a canary for an undo, and give no turns for new hosts.
+};
+
+/// Parses a rollout only once for all its services, because its record names the hosts of all of them.
+class SharedSeats
+{
+public:
+    [[nodiscard]] std::shared_ptr<RolloutSeats> of(const Record &rollout);
+    void forgetUnused();
+
+private:
+    std::map<std::pair<ResourcePath, RecordVersion>, std::shared_ptr<RolloutSeats>> m_all;
 };
 
 /// The stored version of one application in one service: who may try it, and whether it is held back.
@@ -39,7 +51,8 @@ public:
     };
 
     /// application: exists. last: from the previous reading; may be null.
-    VersionTurns(const Store &store, RecordPointer application, const VersionTurns *last, TurnOrder order, qint64 now);
+    VersionTurns(const Store &store, RecordPointer application, const VersionTurns *last, SharedSeats &seats,
+                 TurnOrder order, qint64 now);
 
     /// Call it for each instance, in the order of inQueueOrder(), and then conclude(). The members must outlive that.
     void count(const QueueMember &member, const ReportedVersions &versions);

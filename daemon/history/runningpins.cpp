@@ -33,14 +33,20 @@ RunningVersions findRunningVersions(const Store &store, const RunningPinsQuery &
         if (counts.size() < maxRunningVersions || counts.contains(time))
             ++counts[time];
     };
-    std::set<ResourcePath> seen; // An instance may have several of the applications.
+    const auto isKnown = [&store](const ResourcePath &path) { return bool(store.findIncludingTombstone(path)); };
+    const auto isSelected = [&query](const auto &entry) { return query.applications->contains(entry.first); };
     for (const ResourcePath &subject : query.applications.value_or(std::set{ResourcePath::services()})) {
         for (const Instance &instance : instancesOf(store, query.isAlive, subject, {.readsUse = false})) {
             // One that is restarting or unhealthy has only a report, and is the most likely to fall back.
-            if ((!instance.isAlive() && (!instance.report || hasExited(instance.state)))
-                || !seen.insert(instance.path).second)
+            if (!instance.isAlive() && (!instance.report || hasExited(instance.state)))
                 continue;
-            for (const auto &[application, versions] : ReportedVersions::parse(instance.attributes())) {
+            const ReportedVersions::Map reported = ReportedVersions::parse(instance.attributes(), isKnown);
+            if (query.applications) { // An instance may have several of them, and counts only with the first one.
+                const auto first = std::ranges::find_if(reported, isSelected);
+                if (first == reported.end() || first->first != subject)
+                    continue;
+            }
+            for (const auto &[application, versions] : reported) {
                 add(instance, application, SecretUse::Kind::Running, versions.used);
                 add(instance, application, SecretUse::Kind::Unconfirmed, versions.confirmed.value_or(0));
                 for (const qint64 fallback : versions.fallbacks)

@@ -79,10 +79,12 @@ void StateReporter::meetFate(SimulatedNode &node, const QByteArray &attributes)
 
 QByteArray StateReporter::stateOn(const SimulatedNode &node, const ResourcePath &subject) const
 {
-    const std::vector<Instance> instances
-        = instancesOf(node.store(), SimulatedRollouts::livenessOf(node), subject, {.now = node.clusterMicroseconds()});
-    const auto found = std::ranges::find(instances, m_host, &Instance::path);
-    return found == instances.end() ? "unknown" : nameOfInstanceState(found->state);
+    const IsHostAlive isAlive = SimulatedRollouts::livenessOf(node);
+    for (const Instance &instance : instancesOf(node.store(), isAlive, subject, {.now = node.clusterMicroseconds()})) {
+        if (instance.path == m_host)
+            return nameOfInstanceState(instance.state);
+    }
+    return "unknown";
 }
 
 std::optional<QByteArray> StateReporter::trouble(const ResourcePath &application) const

@@ -28,12 +28,16 @@ RepairWatch::RepairWatch(const Rollout &rollout)
 {
     if (!rollout.maxUnavailable) // Compat(0.2.0): It has no turns.
         return;
-    for (const WatchedHost &host : WatchedHost::allOf(rollout)) {
-        m_seats.emplace(host.path, m_seats.size());
-        m_services.insert(host.path.collection());
-        if (host.step <= rollout.step)
-            m_reachedSites.insert(host.site);
+    const SiteIndex sites(rollout.waves);
+    for (size_t step = 0; step < rollout.steps.size(); ++step) {
+        for (const ResourcePath &host : rollout.steps[step]) {
+            m_seats.emplace_back(host, m_seats.size());
+            m_services.insert(host.collection());
+            if (std::cmp_less(step, rollout.step))
+                m_reachedSites.insert(sites.of(asStd(host.text())).label);
+        }
     }
+    std::ranges::sort(m_seats);
     for (const RolloutHost &host : rollout.skipped) {
         if (const auto path = ResourcePath::parse(toByteArray(host.path)); path && host.cause == HostCause::Dead) {
             m_dead.insert(*path);
@@ -76,8 +80,8 @@ RepairWatch::Service RepairWatch::read(const Store &store, const IsHostAlive &is
                                        const RolloutTurns &turns, qint64 now) const
 {
     const auto lacksTurn = [&](const ResourcePath &host) {
-        const auto seat = m_seats.find(host);
-        return m_dead.contains(host) || (seat != m_seats.end() && seat->second >= turns.count)
+        const auto seat = std::ranges::lower_bound(m_seats, std::pair(host, size_t(0)));
+        return m_dead.contains(host) || (seat != m_seats.end() && seat->first == host && seat->second >= turns.count)
             || std::ranges::count(turns.absent, asStd(host.text())) > 0;
     };
     Service service;
@@ -91,7 +95,7 @@ RepairWatch::Service RepairWatch::read(const Store &store, const IsHostAlive &is
         } else if (instance.state == InstanceState::Unhealthy) {
             ++service.down;
             if (lacksTurn(instance.path) && canTry(store, instance))
-                service.failing.push_back(instance);
+                service.failing.push_back({instance.path, instance.since, isMaster(instance.host->body())});
         }
     }
     return service;
@@ -99,7 +103,7 @@ RepairWatch::Service RepairWatch::read(const Store &store, const IsHostAlive &is
 
 void RepairWatch::countRepair(const Instance &instance, qint64 listedAt, qint64 now, Service &service) const
 {
-    const ReportedVersions versions = ReportedVersions::parse(instance.attributes())[m_application];
+    const ReportedVersions versions = ReportedVersions::of(instance.attributes(), m_application);
     ++service.repairs;
     // If an outage has ended by itself, the other instances report that within this time.
     const auto reportTime
@@ -119,18 +123,18 @@ bool RepairWatch::canTry(const Store &store, const Instance &instance) const
 {
     const std::optional<HostReport> use
         = instance.host ? HostReport::parse(*instance.host, m_application) : std::nullopt;
-    const ReportedVersions versions = ReportedVersions::parse(instance.attributes())[m_application];
+    const ReportedVersions versions = ReportedVersions::of(instance.attributes(), m_application);
     return use && use->support == HostReport::Support::TriesCandidates && use->takesTurns
-        && m_reachedSites.contains(m_siteLabels.siteOf(use->labels).label) && instance.mayRead(store, m_application)
-        && versions.used != m_version && versions.refused != m_version;
+        && m_reachedSites.contains(m_siteLabels.siteOf(instance.labels()).label)
+        && instance.mayRead(store, m_application) && versions.used != m_version && versions.refused != m_version;
 }
 
 /// An outage may end by itself, and a bad candidate must not be on many instances then. So one goes first.
 void RepairWatch::choose(const Service &service)
 {
     const bool needsFirst = !service.repairedAt && !service.isRepairing && service.repairs < maxFailedRepairs;
-    for (const Instance &instance : service.failing) {
-        const bool isFirst = needsFirst && !isMaster(instance.host->body());
+    for (const FailingHost &instance : service.failing) {
+        const bool isFirst = needsFirst && !instance.isMaster;
         if (isFirst || instance.since < service.repairedAt.value_or(0))
             m_chosen.emplace_back(asStd(instance.path.text()));
         if (isFirst)

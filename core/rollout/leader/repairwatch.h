@@ -9,6 +9,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -30,13 +31,18 @@ public:
     [[nodiscard]] std::optional<ResourcePath> serviceToSpare(const BatchGate::Hosts &batch) const;
 
 private:
+    struct FailingHost {
+        ResourcePath path;
+        qint64 since = 0;
+        bool isMaster = false;
+    };
     struct Service {
         size_t serving = 0;
         size_t down = 0;
         size_t repairs = 0;
         bool isRepairing = false; ///< A repair has no result yet.
         std::optional<qint64> repairedAt{}; ///< Since when the first repair serves with the candidate
-        std::vector<Instance> failing{}; ///< Those that could try the candidate
+        std::vector<FailingHost> failing{}; ///< Those that could try the candidate
     };
 
     void follow(const RolloutTurns &turns, qint64 now);
@@ -52,7 +58,7 @@ private:
     WaveLabels m_siteLabels;
     std::set<std::string> m_reachedSites; ///< Has the empty label if the step includes the hosts without a site.
     std::set<ResourcePath> m_services;
-    std::map<ResourcePath, size_t> m_seats; ///< The index of each host in the steps
+    std::vector<std::pair<ResourcePath, size_t>> m_seats; ///< The index of each host in the steps, ordered by path
     std::set<ResourcePath> m_dead; ///< Those that the rollout has skipped for this cause
 
     std::map<std::string, qint64, std::less<>> m_listedAt; ///< When each repair was first seen in the turns

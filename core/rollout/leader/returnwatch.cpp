@@ -26,7 +26,9 @@ ReturnWatch::ReturnWatch(const Rollout &rollout, qint64 now, BatchGate &gate)
     , m_quietUntil(now + TurnBudget::settleTime)
 {
     const RolloutReach reach{size_t(rollout.step), rollout.reached};
-    for (WatchedHost &host : WatchedHost::allOf(rollout)) {
+    std::vector<WatchedHost> planned = WatchedHost::allOf(rollout);
+    m_hosts.reserve(planned.size());
+    for (WatchedHost &host : planned) {
         const bool wasReached = !host.isSkipped && reach.includes(m_hosts.size(), size_t(host.step), host.takesTurns);
         m_hosts.push_back({std::move(host), true, wasReached});
     }
@@ -37,9 +39,12 @@ void ReturnWatch::addRepairs(const std::vector<std::string> &repairs)
 {
     m_repairs = repairs;
     std::erase_if(m_hosts, [](const Host &host) { return !host.isInStep; });
+    const std::set<std::string_view> listed(repairs.begin(), repairs.end());
     std::set<ResourcePath> seated;
-    for (const Host &host : m_hosts)
-        seated.insert(host.path);
+    for (const Host &host : m_hosts) {
+        if (listed.contains(asStd(host.path.text())))
+            seated.insert(host.path);
+    }
     for (const std::string &repair : repairs) {
         if (const auto path = ResourcePath::parse(toByteArray(repair)); path && !seated.contains(*path))
             m_hosts.push_back(

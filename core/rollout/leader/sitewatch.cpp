@@ -118,8 +118,7 @@ void SiteWatch::findNewcomers(const Store &store, const IsHostAlive &isAlive)
     std::unordered_set<const Site *> found;
     const CountingServices counting(store, m_application, CountingServices::Purpose::Rollouts);
     const auto isInLostSite = [&](const Record &host) {
-        const ConfigValue labels = parseJsonOrNull(asStd(nestedValueIn(host.body(), "labels")));
-        const Site *site = find(m_labels.siteOf(elementTexts(labels)).label);
+        const Site *site = find(m_labels.siteOf(labelsOfInstance(host)).label);
         return site && site->state == State::Lost;
     };
     for (const Instance &instance : instancesOf(store, isAlive, m_application, {.filter = isInLostSite})) {

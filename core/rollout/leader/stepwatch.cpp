@@ -63,7 +63,9 @@ StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince, BatchGate &gat
     for (const RolloutHost &host : rollout.tolerated)
         tolerated.insert(host.path);
     std::set<size_t> testedWaves;
-    for (WatchedHost &watched : WatchedHost::allOf(rollout)) {
+    std::vector<WatchedHost> planned = WatchedHost::allOf(rollout);
+    m_hosts.reserve(planned.size());
+    for (WatchedHost &watched : planned) {
         Host &host = m_hosts.emplace_back(Host{std::move(watched)});
         if (host.step < m_step || (host.step == m_step && !host.takesTurns))
             host.giveTurn();
@@ -301,10 +303,10 @@ void StepWatch::noteRecord(Host &host, const RecordPointer &before, qint64 now)
         return;
     if (before && record->replaces != before->changedAt) // The host may have been deleted between two calls.
         host.interruptBake();
-    if (!host.attributes || host.attributes->trialId.isEmpty() || !host.hasTurn())
+    if (host.reportedTrial.isEmpty() || !host.hasTurn())
         return;
     // An instance that is killed does not delete its host, and may be back before that expires.
-    if (const QByteArray last = std::exchange(host.trialId, host.attributes->trialId);
+    if (const QByteArray last = std::exchange(host.trialId, host.reportedTrial);
         !last.isEmpty() && last != host.trialId) {
         ++host.restarts;
         host.interruptBake();

@@ -47,26 +47,27 @@ PatchedChange::PatchedChange(QByteArrayView base, QByteArrayView candidate)
     m_changesOnlyPatches = changesPatches() && before == after;
 }
 
-bool PatchedChange::reaches(const HostReport &report, const ResourcePath &host)
+bool PatchedChange::reaches(const Instance &instance)
 {
-    return m_cost == 0 || reaches(patchNames(report.labels, asStd(host.name())), !report.knowsSites);
+    return m_cost == 0
+        || reaches(patchNames(instance.labels(), asStd(instance.path.name())), !instance.use->knowsSites);
 }
 
-bool PatchedChange::addInstance(const HostReport &report, const ResourcePath &host)
+PatchedChange::Effect PatchedChange::addInstance(const Instance &instance)
 {
-    const bool isReached = reaches(report, host);
+    Effect effect{.isReached = reaches(instance)};
     if (!changesPatches())
-        return isReached;
-    if (isReached)
-        m_reached.insert(host.text());
-    for (const std::string &name : patchNames(report.labels, asStd(host.name()))) {
-        const bool isIgnored = m_sides[1].patches.contains(name) && m_sides[1].find({name}, !report.knowsSites).empty();
+        return effect;
+    m_hasReached |= effect.isReached;
+    for (const std::string &name : patchNames(instance.labels(), asStd(instance.path.name()))) {
+        const bool isIgnored
+            = m_sides[1].patches.contains(name) && m_sides[1].find({name}, !instance.use->knowsSites).empty();
         if (m_changed.contains(name) && !isIgnored) {
-            m_isTried[name] |= isReached;
-            m_owners.insert(host.text());
+            m_isTried[name] |= effect.isReached;
+            effect.isOwner = true;
         }
     }
-    return isReached;
+    return effect;
 }
 
 std::vector<QByteArray> PatchedChange::untriedPatches()
@@ -80,10 +81,10 @@ std::vector<QByteArray> PatchedChange::untriedPatches()
     return names;
 }
 
-std::set<QByteArray> PatchedChange::participants()
+bool PatchedChange::isTriedByOwners()
 {
     // A change without any effect is not untested, but a rollout needs a step.
-    return m_reached.empty() && untriedPatches().empty() ? m_owners : m_reached;
+    return !m_hasReached && untriedPatches().empty();
 }
 
 bool PatchedChange::reaches(Names names, bool isOld)
@@ -93,6 +94,9 @@ bool PatchedChange::reaches(Names names, bool isOld)
     if (m_changesOnlyPatches
         && std::ranges::none_of(names, [this](const auto &name) { return m_changed.contains(name); }))
         return false;
+    constexpr size_t maxResults = 1024; // Each host may have a combination of its own.
+    if (m_results.size() == maxResults && !m_results.contains({names, isOld}))
+        m_results.clear();
     const auto [result, isNew] = m_results.try_emplace({names, isOld}, true);
     if (isNew && m_budget >= 0)
         result->second = compare(m_sides[0].find(names, isOld), m_sides[1].find(names, isOld));

@@ -5,12 +5,11 @@
 
 #include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
-#include "instances/hostreport.h"
+#include "instances/instances.h"
 
 #include <array>
 #include <map>
 #include <optional>
-#include <set>
 #include <utility>
 
 namespace nesoi
@@ -25,19 +24,24 @@ inline constexpr char untestedServicesMember[] = "untested_services";
 class PatchedChange
 {
 public:
+    struct Effect {
+        bool isReached = false;
+        bool isOwner = false; ///< The instance has a changed patch.
+    };
+
     PatchedChange(QByteArrayView base, QByteArrayView candidate);
 
     [[nodiscard]] bool changesPatches() const { return !m_changed.empty(); }
     /// Returns true if the instance gets other values, or if it would take too long to find out. If patches change,
     /// any difference in its file counts.
-    bool reaches(const HostReport &report, const ResourcePath &host);
+    bool reaches(const Instance &instance);
     /// Like reaches(), and notes that the instance can try the candidate.
-    bool addInstance(const HostReport &report, const ResourcePath &host);
+    [[nodiscard]] Effect addInstance(const Instance &instance);
 
     /// Returns the changed patches that none of the added instances would try.
     [[nodiscard]] std::vector<QByteArray> untriedPatches();
-    /// Returns the paths of the added instances that take part if patches change.
-    [[nodiscard]] std::set<QByteArray> participants();
+    /// Returns whether, instead of the instances that a change of patches reaches, those take part that have one.
+    [[nodiscard]] bool isTriedByOwners();
 
 private:
     using Names = std::vector<std::string>;
@@ -66,8 +70,7 @@ private:
     std::optional<bool> m_changesLayout;
     std::map<std::pair<Names, bool>, bool> m_results;
     std::map<std::string, bool> m_isTried; ///< For each changed patch that an added instance has.
-    std::set<QByteArray> m_reached;
-    std::set<QByteArray> m_owners; ///< The added instances that have a changed patch.
+    bool m_hasReached = false; ///< It reaches an added instance.
 };
 
 } // namespace nesoi

@@ -264,10 +264,12 @@ std::optional<Problem> adaptToPolicy(const Policy &policy, const RolloutOptions:
 bool hasRestartLimit(const Store &store, const ResourcePath &application)
 {
     const CountingServices counting(store, application, CountingServices::Purpose::Rollouts);
-    const auto hasBudget
-        = [&](const ResourcePath &service) { return counting.includes(service) && restartBudgetOf(store, service); };
+    bool hasBudget = false;
+    forEachServiceUsing(store, application, [&](const ResourcePath &service) {
+        hasBudget = hasBudget || (counting.includes(service) && restartBudgetOf(store, service));
+    });
     const PolicyPointer policy = store.policyOf(application);
-    return (policy && policy->maxUnavailable) || std::ranges::any_of(servicesUsing(store, application), hasBudget);
+    return (policy && policy->maxUnavailable) || hasBudget;
 }
 
 } // namespace nesoi

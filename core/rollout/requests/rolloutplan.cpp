@@ -54,22 +54,110 @@ Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped
     return problem;
 }
 
-/// Leaves out the hosts that a change of patches does not reach. Returns `no-instances` if none is left, or if a patch
-/// must not stay untested.
-std::optional<Problem> keepPatchedHosts(PatchedChange &change, std::vector<PlannedHost> &hosts, RolloutPlan &plan,
-                                        const RolloutOptions &options, const Policy *policy)
+/// The instances of an application, divided into those that can try a candidate and those that cannot.
+class CandidateHosts
 {
-    const auto isSpared = [paths = change.participants()](const QByteArray &host) { return !paths.contains(host); };
-    std::erase_if(hosts, [&isSpared](const PlannedHost &host) { return isSpared(host.path.text()); });
-    std::erase_if(plan.oldClients, isSpared);
-    std::erase_if(plan.unproven, isSpared);
-    plan.untestedPatches = change.untriedPatches();
+public:
+    /// The arguments must outlive it. planner: gets each instance that counts. If it is null, this object keeps only
+    /// one host of each kind, which is enough for check().
+    CandidateHosts(const Store &store, const IsHostAlive &isAlive, const Record &base, const Document &candidate,
+                   const RolloutOptions &options, StepPlanner *planner);
+
+    /// Leaves out the hosts that a change of patches does not reach. Returns `no-instances` if none is left, or if a
+    /// patch must not stay untested.
+    [[nodiscard]] std::optional<Problem> check();
+
+    std::vector<PlannedHost> hosts;
+    std::vector<RolloutHost> skipped;
+    std::vector<QByteArray> untestedPatches;
+
+private:
+    void add(const Instance &instance);
+    [[nodiscard]] std::optional<Problem> keepPatchedHosts();
+
+    const Record &m_base;
+    const RolloutOptions &m_options;
+    const PolicyPointer m_policy;
+    const bool m_isRetry; ///< It changes the hosts that lack the base.
+    StepPlanner *m_planner;
+    PatchedChange m_change;
+};
+
+CandidateHosts::CandidateHosts(const Store &store, const IsHostAlive &isAlive, const Record &base,
+                               const Document &candidate, const RolloutOptions &options, StepPlanner *planner)
+    : m_base(base)
+    , m_options(options)
+    , m_policy(store.policyOf(candidate.path))
+    , m_isRetry(options.retries && hasContentOf(base, candidate))
+    , m_planner(planner)
+    , m_change(base.body(), candidate.text)
+{
+    constexpr size_t maxOutsiders = 100; // Any token can add such hosts. They must not fill the record.
+    std::map<HostCause::Kind, std::vector<RolloutHost>> outsiders;
+    const CountingServices counting(store, candidate.path, CountingServices::Purpose::Rollouts);
+    for (const Instance &instance : instancesOf(store, isAlive, candidate.path)) {
+        if (!instance.host || !instance.use)
+            continue;
+        const auto cause = instance.isTrusted ? HostCause::OtherService : HostCause::NoPermission;
+        if (instance.isTrusted && counting.includesHost(instance.path))
+            add(instance);
+        else if (outsiders[cause].size() < maxOutsiders)
+            outsiders[cause].push_back({instance.path.text().toStdString(), cause});
+    }
+    for (const auto &[cause, others] : outsiders) // They come last, because a refusal names only the first few.
+        skipped.insert(skipped.end(), others.begin(), others.end());
+}
+
+void CandidateHosts::add(const Instance &instance)
+{
+    const HostReport &report = *instance.use;
+    const WaveLabels::Site site = m_planner ? m_planner->addInstance(instance) : WaveLabels::Site();
+    if (const auto cause = instance.isOutOfService ? HostCause::Maintenance : causeToSkip(report, instance.isAlive())) {
+        if (m_planner && (!m_change.changesPatches() || m_change.reaches(instance)))
+            skipped.push_back({instance.path.text().toStdString(), *cause});
+        return;
+    }
+    const PatchedChange::Effect effect = m_isRetry ? PatchedChange::Effect() : m_change.addInstance(instance);
+    PlannedHost host{.path = instance.path,
+                     .site = site,
+                     .hasLabel
+                     = !m_options.label.isEmpty() && std::ranges::count(instance.labels(), asStd(m_options.label)) > 0,
+                     .isChanged = m_isRetry ? report.usedVersion != m_base.time.toUpdatedAt() : effect.isReached,
+                     .isMaster = isMaster(instance.host->body()),
+                     .isReached = effect.isReached,
+                     .isOwner = effect.isOwner,
+                     .isOldClient = m_options.maxUnavailable && !report.takesTurns,
+                     .isUnproven = report.isUnproven,
+                     .startTimeout = instance.startTimeout()};
+    const auto kindOf = [](const PlannedHost &one) { return std::tuple(one.hasLabel, one.isReached, one.isOwner); };
+    if (m_planner || std::ranges::count(hosts, kindOf(host), kindOf) == 0)
+        hosts.push_back(std::move(host));
+}
+
+std::optional<Problem> CandidateHosts::check()
+{
+    const QByteArray application = m_base.pathText().toByteArray();
+    if (hosts.empty())
+        return noInstances("of " + application, skipped, m_policy.get());
+    if (!m_options.label.isEmpty() && std::ranges::none_of(hosts, &PlannedHost::hasLabel)) {
+        Problem problem = noInstances("of " + application + " with this label", skipped, m_policy.get());
+        problem.subtype = "no-label";
+        return problem;
+    }
+    return m_change.changesPatches() ? keepPatchedHosts() : std::nullopt;
+}
+
+std::optional<Problem> CandidateHosts::keepPatchedHosts()
+{
+    const auto takesPart = m_change.isTriedByOwners() ? &PlannedHost::isOwner : &PlannedHost::isReached;
+    std::erase_if(hosts, [takesPart](const PlannedHost &host) { return !(host.*takesPart); });
+    untestedPatches = m_change.untriedPatches();
     SomeNames<10> names;
-    for (const QByteArray &name : plan.untestedPatches)
+    for (const QByteArray &name : untestedPatches)
         names.add(toByteArray(abbreviate(name.toStdString())));
-    if (hosts.empty() || (!names.isEmpty() && (!options.allowsUntested || (policy && policy->forbidsUntested))))
-        return noInstances("with the patch for " + names.toText(), plan.skipped, policy);
-    if (!options.label.isEmpty()) // The usual canaries may all be in other sites.
+    if (hosts.empty() || (!names.isEmpty() && (!m_options.allowsUntested || (m_policy && m_policy->forbidsUntested))))
+        return noInstances("with the patch for " + names.toText(), skipped, m_policy.get());
+    if (!m_options.label.isEmpty()) // The usual canaries may all be in other sites.
         std::ranges::min_element(hosts, {}, &PlannedHost::group)->hasLabel = true;
     return std::nullopt;
 }
@@ -79,59 +167,21 @@ std::optional<Problem> keepPatchedHosts(PatchedChange &change, std::vector<Plann
 Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive, const Record &base,
                                          const Document &candidate, const RolloutOptions &options)
 {
-    constexpr size_t maxOutsiders = 100; // Any token can add such hosts. They must not fill the record.
-    std::map<HostCause::Kind, std::vector<RolloutHost>> outsiders;
-    const CountingServices counting(store, candidate.path, CountingServices::Purpose::Rollouts);
-    PatchedChange change(base.body(), candidate.text);
-    const bool isRetry = options.retries && hasContentOf(base, candidate); // It changes the hosts that lack the base.
-    std::vector<PlannedHost> hosts;
     StepPlanner planner(options);
-    RolloutPlan plan;
-    for (const Instance &instance : instancesOf(store, isAlive, candidate.path)) {
-        const std::optional<HostReport> &report = instance.use;
-        if (!instance.host || !report)
-            continue;
-        const ResourcePath &path = instance.path;
-        if (!instance.isTrusted || !counting.includesHost(path)) {
-            const auto cause = instance.isTrusted ? HostCause::OtherService : HostCause::NoPermission;
-            if (outsiders[cause].size() < maxOutsiders)
-                outsiders[cause].push_back({path.text().toStdString(), cause});
-            continue;
-        }
-        const WaveLabels::Site site = planner.addInstance(path, *report, instance.isAlive());
-        const auto cause = instance.isOutOfService ? HostCause::Maintenance : causeToSkip(*report, instance.isAlive());
-        if (cause) {
-            if (!change.changesPatches() || change.reaches(*report, path))
-                plan.skipped.push_back({path.text().toStdString(), *cause});
-            continue;
-        }
-        if (options.maxUnavailable && !report->takesTurns)
-            plan.oldClients.push_back(path.text());
-        if (report->isUnproven)
-            plan.unproven.push_back(path.text());
-        hosts.push_back(
-            {.path = path,
-             .site = site,
-             .hasLabel = !options.label.isEmpty() && std::ranges::count(report->labels, options.label) > 0,
-             .isChanged = isRetry ? report->usedVersion != base.time.toUpdatedAt() : change.addInstance(*report, path),
-             .isMaster = isMaster(instance.host->body()),
-             .startTimeout = instance.startTimeout()});
-    }
-    for (const auto &[cause, skipped] : outsiders) // They come last, because a refusal names only the first few.
-        plan.skipped.insert(plan.skipped.end(), skipped.begin(), skipped.end());
-    const PolicyPointer policy = store.policyOf(candidate.path);
-    if (hosts.empty())
-        return noInstances("of " + candidate.path.text(), plan.skipped, policy.get());
-    if (!options.label.isEmpty() && std::ranges::none_of(hosts, &PlannedHost::hasLabel)) {
-        Problem problem = noInstances("of " + candidate.path.text() + " with this label", plan.skipped, policy.get());
-        problem.subtype = "no-label";
-        return problem;
-    }
-    if (auto problem
-        = change.changesPatches() ? keepPatchedHosts(change, hosts, plan, options, policy.get()) : std::nullopt)
+    CandidateHosts found(store, isAlive, base, candidate, options, &planner);
+    if (auto problem = found.check())
         return *std::move(problem);
-    plan.startTimeout = std::ranges::max_element(hosts, {}, &PlannedHost::startTimeout)->startTimeout;
-    auto steps = planner.divide(hosts);
+    RolloutPlan plan;
+    plan.skipped = std::move(found.skipped);
+    plan.untestedPatches = std::move(found.untestedPatches);
+    for (const PlannedHost &host : found.hosts) {
+        if (host.isOldClient)
+            plan.oldClients.push_back(host.path.text());
+        if (host.isUnproven)
+            plan.unproven.push_back(host.path.text());
+        plan.startTimeout = std::max(plan.startTimeout, host.startTimeout);
+    }
+    auto steps = planner.divide(std::move(found.hosts));
     if (!steps)
         return steps.error();
     plan.steps = *std::move(steps);
@@ -139,24 +189,36 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
     return plan;
 }
 
+std::optional<Problem> checkInstancesForRollout(const Store &store, const IsHostAlive &isAlive, const Record &base,
+                                                const Document &candidate, const RolloutOptions &options)
+{
+    return CandidateHosts(store, isAlive, base, candidate, options, nullptr).check();
+}
+
 std::vector<std::string> findLastInstances(const Store &store, const IsHostAlive &isAlive,
                                            const ResourcePath &application)
 {
-    const auto serves
-        = [&](const RecordPointer &host) { return isAlive(host->path()) && !store.maintenanceOf(host->path()); };
-    std::map<ResourcePath, std::vector<RecordPointer>> services;
-    for (const RecordPointer &host : store.recordsMentioning(application, ResourceKind::Host)) {
-        if (auto &hosts = services[host->path().collection()]; hosts.size() < 2 && serves(host))
-            hosts.push_back(host);
-    }
+    const auto serves = [&](const Record &host) {
+        return host.pathKind() == ResourceKind::Host && isAlive(host.path()) && !store.maintenanceOf(host.path());
+    };
+    const auto servesAlone = [&](const ResourcePath &service) {
+        int count = 0;
+        for (RecordQueue rest = store.allMembers(service).first; !rest.isEmpty() && count < 2;)
+            count += serves(*rest.takeFirst()) ? 1 : 0;
+        return count == 1;
+    };
     const CountingServices counting(store, application, CountingServices::Purpose::Rollouts);
     std::vector<std::string> last;
-    for (const auto &[service, hosts] : services) {
-        if (hosts.size() == 1 && (store.policyOf(service) || store.policyOf(application)) && counting.includes(service)
-            && WriterCheck().passes(store, *hosts.front(), hosts.front()->path(), application)
-            && HostReport::parse(*hosts.front(), application)
-            && std::ranges::count_if(store.members(service, {}).records, serves) == 1)
-            last.emplace_back(asStd(hosts.front()->pathText()));
+    std::optional<ResourcePath> service;
+    InstanceHosts hosts(store, application, serves);
+    while (const std::optional<ResourcePath> path = hosts.takeNext()) {
+        if (std::exchange(service, path->collection()) == path->collection())
+            continue;
+        const RecordPointer host = store.find(*path);
+        if (host && (store.policyOf(*service) || store.policyOf(application)) && counting.includes(*service)
+            && WriterCheck().passes(store, *host, *path, application) && HostReport::parse(*host, application)
+            && servesAlone(*service))
+            last.emplace_back(asStd(path->text()));
     }
     return last;
 }

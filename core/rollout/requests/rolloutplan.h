@@ -30,6 +30,10 @@ struct RolloutPlan {
 [[nodiscard]] Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive,
                                                        const Record &base, const Document &candidate,
                                                        const RolloutOptions &options);
+/// Returns the `no-instances` of planRollout(), without all its details. Its memory does not grow with the instances.
+[[nodiscard]] std::optional<Problem> checkInstancesForRollout(const Store &store, const IsHostAlive &isAlive,
+                                                              const Record &base, const Document &candidate,
+                                                              const RolloutOptions &options);
 
 /// Returns the hosts of an application besides which their services have no serving instance. Only those count whose
 /// service or application has a policy.

@@ -15,8 +15,8 @@ namespace nesoi
 namespace
 {
 
-/// Sorts hosts that come in the order of their paths.
-void sortPlannedHosts(std::vector<PlannedHost> &hosts)
+/// Sorts hosts that come in the order of their sites and paths.
+void sortPlannedHosts(std::span<PlannedHost> hosts)
 {
     std::ranges::stable_sort(hosts, {}, &PlannedHost::group);
     std::map<std::pair<ResourcePath, std::string>, std::vector<PlannedHost *>> services;
@@ -34,7 +34,7 @@ qint64 roundedUp(const InstanceShare &share, qint64 whole)
     return share.isPercentage ? (whole * share.number + 99) / 100 : share.number;
 }
 
-void appendSteps(const std::vector<PlannedHost> &hosts, const RolloutOptions &options, RolloutSteps &steps)
+void appendSteps(std::span<const PlannedHost> hosts, const RolloutOptions &options, RolloutSteps &steps)
 {
     // Percentages count the hosts that are at risk.
     const qint64 changed = std::ranges::count_if(hosts, &PlannedHost::isChanged);
@@ -66,36 +66,46 @@ StepPlanner::StepPlanner(const RolloutOptions &options)
     m_waves.unusedLabels = m_labels.entries;
 }
 
-WaveLabels::Site StepPlanner::addInstance(const ResourcePath &host, const HostReport &report, bool isAlive)
+WaveLabels::Site StepPlanner::addInstance(const Instance &instance)
 {
-    WaveLabels::Site site = m_labels.siteOf(report.labels);
+    const HostReport &report = *instance.use;
+    WaveLabels::Site site = m_labels.entries.empty() ? WaveLabels::Site() : m_labels.siteOf(instance.labels());
     if (!m_waves.isEmpty() && !report.knowsSites && report.support == HostReport::Support::TriesCandidates)
-        m_waves.oldClients.push_back(host.text().toStdString());
-    if (isAlive && !site.label.empty()) {
-        m_liveHosts[site].push_back(host.text().toStdString());
+        m_waves.oldClients.push_back(instance.path.text().toStdString());
+    if (instance.isAlive() && !site.label.empty()) {
+        m_liveHosts[site].push_back(instance.path.text());
         std::erase(m_waves.unusedLabels, m_labels.entries.at(site.entry));
     }
     return site;
 }
 
-Result<RolloutSteps, Problem> StepPlanner::divide(const std::vector<PlannedHost> &hosts)
+Result<RolloutSteps, Problem> StepPlanner::divide(std::vector<PlannedHost> hosts)
 {
-    std::map<WaveLabels::Site, std::vector<PlannedHost>> sites;
-    std::map<size_t, std::vector<PlannedHost>> hostsOfWaves;
-    for (const PlannedHost &host : hosts)
-        (host.site.label.empty() ? hostsOfWaves[RolloutSite::lastWave] : sites[host.site]).push_back(host);
+    std::ranges::stable_sort(hosts, {}, &PlannedHost::site); // Those without a site come last.
+    std::vector<std::span<PlannedHost>> sites;
+    auto next = hosts.begin();
+    while (next != hosts.end() && !next->site.label.empty()) {
+        const auto end = std::ranges::upper_bound(next, hosts.end(), next->site, {}, &PlannedHost::site);
+        sites.emplace_back(std::exchange(next, end), end);
+    }
     std::set<qint64> ends; // The numbers of sites after which a wave ends.
     for (const InstanceShare &size : parseStepSizes(m_waves.steps))
         ends.insert(roundedUp(size, std::ssize(sites)));
-    size_t wave = 1;
-    for (const auto &[site, members] : sites) {
-        addSite(site, wave, members);
-        hostsOfWaves[wave].insert(hostsOfWaves[wave].end(), members.begin(), members.end());
-        wave += ends.empty() || ends.contains(std::ssize(m_waves.sites)) ? 1 : 0;
+    std::vector<std::span<PlannedHost>> hostsOfWaves;
+    bool beginsWave = true;
+    for (const std::span<PlannedHost> members : sites) {
+        if (beginsWave)
+            hostsOfWaves.push_back(members);
+        else
+            hostsOfWaves.back() = {hostsOfWaves.back().begin(), members.end()};
+        addSite(members.front().site, hostsOfWaves.size(), members);
+        beginsWave = ends.empty() || ends.contains(std::ssize(m_waves.sites));
     }
+    if (next != hosts.end())
+        hostsOfWaves.emplace_back(next, hosts.end());
 
     RolloutSteps steps;
-    for (auto &[number, members] : hostsOfWaves) {
+    for (const std::span<PlannedHost> members : hostsOfWaves) {
         sortPlannedHosts(members);
         appendSteps(members, m_options, steps);
     }
@@ -107,15 +117,15 @@ Result<RolloutSteps, Problem> StepPlanner::divide(const std::vector<PlannedHost>
                        + " steps, but a rollout can have 100: group the sites with --wave-steps, such as 1,10%,100%."};
 }
 
-void StepPlanner::addSite(const WaveLabels::Site &site, size_t wave, const std::vector<PlannedHost> &hosts)
+void StepPlanner::addSite(const WaveLabels::Site &site, size_t wave, std::span<const PlannedHost> hosts)
 {
     constexpr size_t maxBystanders = 10;
     std::set<std::string> paths;
     for (const PlannedHost &host : hosts)
         paths.insert(host.path.text().toStdString());
-    for (const std::string &host : m_liveHosts[site]) {
+    for (const QByteArray &host : m_liveHosts[site]) {
         if (paths.size() < hosts.size() + maxBystanders)
-            paths.insert(host);
+            paths.insert(host.toStdString());
     }
     m_waves.sites.push_back({site.label, wave, {paths.begin(), paths.end()}});
 }

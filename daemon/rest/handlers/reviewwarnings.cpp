@@ -47,7 +47,7 @@ ApiWarnings warnOfDisabledHosts(const Store &store, const IsHostAlive &isAlive, 
                              "These instances are out of service, and get the change without trying it: ", hosts)};
 }
 
-/// Plans the rollout as the leader will, because a proposal that cannot start is lost with its approvals.
+/// Chooses the instances as the leader will, because a proposal that cannot start is lost with its approvals.
 ApiWarnings warnOfFailingStart(const Store &store, const IsHostAlive &isAlive, const Record &record)
 {
     const auto proposal = RolloutProposal::parse(record);
@@ -57,10 +57,8 @@ ApiWarnings warnOfFailingStart(const Store &store, const IsHostAlive &isAlive, c
     const auto options = RolloutOptions::parse(proposal->options);
     if (!options)
         return {};
-    const auto plan
-        = draftRollout(store, isAlive, {base, proposal->candidate, *options},
-                       {.client = proposal->client, .reason = proposal->reason, .person = proposal->person});
-    if (plan || !plan.error().is("no-instances") || mayStoreUntested(*options, plan.error()))
+    const auto problem = checkInstancesForRollout(store, isAlive, *base, proposal->candidate, *options);
+    if (!problem || mayStoreUntested(*options, *problem))
         return {};
     return {ApiWarning::of("no-instances",
                            "No instance can try the change now, so it fails if it is approved. Wait until one is back.")

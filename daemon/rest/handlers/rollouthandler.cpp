@@ -240,7 +240,15 @@ std::optional<Response> postRollout(const ApiCall &call)
     if (!caller || !isDryRun)
         return Response::of(caller ? isDryRun.error() : caller.error());
     auto write = parseRolloutStart(call, *caller, *isDryRun);
-    if (const auto problem = write ? write->check(PendingWrite::Stage::Policy) : write.error())
+    if (!write)
+        return Response::of(write.error());
+    // The plan needs only a sixth of this. But the leader will need it all to watch the hosts, and cannot refuse.
+    constexpr qint64 bytesPerHost = 1500;
+    const qint64 hosts = std::ssize(call.node.store.recordsMentioning(call.resource->subject(), ResourceKind::Host));
+    MemoryReservation reservation(call.node.memory);
+    if (const auto problem = reservation.growTo(hosts * bytesPerHost))
+        return Response::refusal(*problem);
+    if (const auto problem = write->check(PendingWrite::Stage::Policy))
         return Response::of(*problem);
     const int status = write->stores(ResourceKind::Proposal) ? 202 : 201;
     return *isDryRun ? previewRollout(write->request, caller->now) : submitRollout(call, *std::move(write), status);

@@ -500,6 +500,9 @@ class OpenNode(ApiTest):
         self.assertEqual(len(self.send(200, "GET", "/status?path=/app/shop").json()["related"]), 1)
         self.assertEqual(self.send(200, "GET", "/status?used_in=true").json()["used_in"], {"/app/shop": ["/srv/shop"]})
         self.read_conditionally("/instances?path=/app/shop")
+        self.send(201, "PUT", "/srv/shop/web2/health", {"nesoi_state": "crashed", "reason": "It exited."})
+        after = self.send(200, "GET", "/instances?limit=1").json()["next"]
+        self.assertEqual(len(self.send(200, "GET", f"/instances?after={after}").json()["instances"]), 1)
 
     def test_records_for_the_status(self) -> None:
         for status in 201, 200:
