@@ -8,6 +8,7 @@
 #include "commands/common/requester.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/instancelist.h"
 #include "net/refusal.h"
 
 #include <cstdio>
@@ -81,23 +82,24 @@ int ExpiredHostDeleter::run(const std::string &service)
 /// Also returns the instances that have no host.
 std::vector<std::string> ExpiredHostDeleter::findExpired(const std::string &service)
 {
-    const HttpResponse response = sendAndWait(
-        m_loop, m_common.nodes, comparisonRequest("/instances?limit=100000&path=" + percentEncoded(service)));
-    if (response.status != 200)
-        m_exitCode = reportRefusal(response, m_common.printsJson);
-    const ConfigValue list = parseResponse(response.body);
-    for (const ConfigValue &gap : list.at("incomplete").children) {
+    std::vector<std::string> hosts;
+    const auto add = [&hosts](const ConfigValue &instance) {
+        if (const std::string &state = instance.at("state").text; state != "serving" && state != "disabled")
+            hosts.push_back(instance.at("host").text);
+        return false;
+    };
+    const InstanceList list(m_common.nodes, service, {.visit = add, .needsCurrentData = true});
+    if (list.response.status != 200)
+        m_exitCode = reportRefusal(list.response, m_common.printsJson);
+    for (const ConfigValue &gap : list.json.at("incomplete").children) {
         const std::string &reason = gap.at("reason").text;
         m_isCutShort = m_isCutShort || reason == "limit";
         if (reason == "cut-off" || reason == "not-ready") // Such a node misses heartbeats.
             m_exitCode = logError(gap.at("summary").text + " Use another node.");
         else if (reason == "permissions")
             m_exitCode = logError("--expired needs read permission on all hosts of " + service + '.');
-    }
-    std::vector<std::string> hosts;
-    for (const ConfigValue &instance : list.at("instances").children) {
-        if (const std::string &state = instance.at("state").text; state != "serving" && state != "disabled")
-            hosts.push_back(instance.at("host").text);
+        else if (reason == "interrupted")
+            m_exitCode = logError(gap.at("summary").text);
     }
     return hosts;
 }

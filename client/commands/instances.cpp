@@ -9,6 +9,7 @@
 #include "common/api/instances/hostattributes.h"
 #include "common/api/instances/instancestate.h"
 #include "common/text/names.h"
+#include "common/values/jsonsyntax.h"
 #include "net/historypages.h"
 #include "net/instancelist.h"
 #include "net/refusal.h"
@@ -75,29 +76,61 @@ void appendInstanceNotes(std::vector<std::string> &lines, const ConfigValue &ins
     }
 }
 
-void printInstanceList(const InstanceList &list)
+/// Keeps only the texts of the table, because parsed instances are ten times as large.
+class InstanceTable
 {
-    std::vector<std::vector<std::string>> rows{{"HOST", "STATE", "SINCE (UTC)", "VERSION", "REASON"}};
-    std::vector<std::string> notes{""};
-    for (const ConfigValue &instance : list.instances()) {
-        std::vector<std::string> versions;
-        for (const ConfigValue &use : instance.at("applications").children) {
-            const std::string &version = use.at("version").text;
-            versions.push_back(use.key + (version.empty() ? "" : ' ' + shortVersionOf(version)) + " ("
-                               + describeVersionStatus(use) + ')');
-        }
-        rows.push_back({instance.at("host").text, instance.at("state").text, shortTime(instance.at("since").text),
-                        versions.empty() ? "-" : versions.front(), instance.at("reason").text});
-        for (std::size_t i = 1; i < versions.size(); ++i)
-            rows.push_back({{}, {}, {}, versions[i]});
-        appendInstanceNotes(notes, instance);
+public:
+    void add(const ConfigValue &instance);
+    void print(const ConfigValue &counts);
+
+private:
+    std::vector<std::vector<std::string>> m_rows{{"HOST", "STATE", "SINCE (UTC)", "VERSION", "REASON"}};
+    std::vector<std::string> m_notes{""};
+};
+
+void InstanceTable::add(const ConfigValue &instance)
+{
+    std::vector<std::string> versions;
+    for (const ConfigValue &use : instance.at("applications").children) {
+        const std::string &version = use.at("version").text;
+        versions.push_back(use.key + (version.empty() ? "" : ' ' + shortVersionOf(version)) + " ("
+                           + describeVersionStatus(use) + ')');
     }
-    std::vector<std::string> counts;
-    for (const ConfigValue &count : list.json.at("counts").children)
-        counts.push_back(count.text + ' ' + count.key);
-    notes.push_back("Instances: " + listOf(counts) + '.');
-    printTable(rows);
-    printLines(notes);
+    m_rows.push_back({instance.at("host").text, instance.at("state").text, shortTime(instance.at("since").text),
+                      versions.empty() ? "-" : versions.front(), instance.at("reason").text});
+    for (std::size_t i = 1; i < versions.size(); ++i)
+        m_rows.push_back({{}, {}, {}, versions[i]});
+    appendInstanceNotes(m_notes, instance);
+}
+
+void InstanceTable::print(const ConfigValue &counts)
+{
+    std::vector<std::string> numbers;
+    for (const ConfigValue &count : counts.children)
+        numbers.push_back(count.text + ' ' + count.key);
+    m_notes.push_back("Instances: " + listOf(numbers) + '.');
+    printTable(m_rows);
+    printLines(m_notes);
+}
+
+/// Prints several pages as one document. rows: the compact text of each instance, which the list has not kept.
+void printJoinedInstancePages(const InstanceList &list, const std::vector<std::string> &rows)
+{
+    const std::string frame = indentJson(printCompact(list.json), 0) + '\n';
+    const std::string_view opening = "\n  \"instances\": [";
+    const std::size_t start = frame.find(opening) + opening.size();
+    std::string part = frame.substr(0, start);
+    for (const std::string &row : rows) {
+        part += (&row == &rows.front() ? "\n    " : ",\n    ") + indentJson(row, 2);
+        if (part.size() > 65536)
+            printBody(std::exchange(part, {}));
+    }
+    printBody(part + "\n  " + frame.substr(start));
+}
+
+bool differsFromStoredVersion(const ConfigValue &use)
+{
+    return use.at("version").text != use.at("stored_version").text || use.find("confirmed_version") != nullptr;
 }
 
 /// Prints how the running versions of an application differ from the stored one. Hosts with the same lines share them.
@@ -143,10 +176,8 @@ void printAllRunningDifferences(Nodes &nodes, const InstanceList &list, const In
     std::set<std::string> applications;
     for (const ConfigValue &instance : list.instances()) {
         for (const ConfigValue &use : instance.at("applications").children) {
-            const std::string &version = use.at("version").text;
-            const bool differs = version != use.at("stored_version").text || use.find("confirmed_version") != nullptr;
             const bool isSelected = !namesApplication(options.path) || use.key == options.path;
-            if (differs && isSelected && isVersionOfApplication(use.key, version))
+            if (differsFromStoredVersion(use) && isSelected && isVersionOfApplication(use.key, use.at("version").text))
                 applications.insert(use.key);
         }
     }
@@ -170,7 +201,7 @@ int judgeInstanceList(Nodes &nodes, const InstanceList &list, const std::string 
         return logError(
             (namesApplication(path) ? "No instance is serving with a version of " : "No instance is serving for ")
             + listOf(down) + '.');
-    if (path.starts_with("/srv/") && list.instances().empty())
+    if (path.starts_with("/srv/") && list.count == 0)
         return logError(path + " has no instance that you can see. To list all: nesoi instances");
     if (!namesApplication(path))
         return exitCode;
@@ -182,16 +213,28 @@ int judgeInstanceList(Nodes &nodes, const InstanceList &list, const std::string 
 
 int runInstancesCommand(CommonOptions &common, const InstancesOptions &options)
 {
-    const InstanceList list(common.nodes, options.path);
-    if (common.printsJson)
+    InstanceTable table;
+    std::vector<std::string> rows;
+    const auto add = [&](const ConfigValue &instance) {
+        if (common.printsJson)
+            rows.push_back(printCompact(instance));
+        else
+            table.add(instance);
+        return options.showsDifferences
+            && std::ranges::any_of(instance.at("applications").children, differsFromStoredVersion);
+    };
+    const InstanceList list(common.nodes, options.path, {.visit = add});
+    if (common.printsJson && list.hasLaterPages)
+        printJoinedInstancePages(list, rows);
+    else if (common.printsJson)
         printBody(list.response.body);
     if (list.response.status != 200 || list.json.find("instances") == nullptr)
         return logError(list.doubt, list.response.status == 0 ? NoNode : Failure);
-    if (!common.printsJson && list.instances().empty()) {
+    if (!common.printsJson && list.count == 0) {
         if (!options.path.starts_with("/srv/")) // That is an error.
             printLines({"No instance is known."});
     } else if (!common.printsJson) {
-        printInstanceList(list);
+        table.print(list.json.at("counts"));
         if (options.showsDifferences)
             printAllRunningDifferences(common.nodes, list, options);
     }

@@ -170,16 +170,26 @@ void AffectedInstances::readService(Reader &reader, const std::string &service)
 /// No write reaches a host whose token may not read the application. If the node cannot tell, such hosts stay.
 void AffectedInstances::leaveOutForbiddenHosts(Reader &reader, const std::string &subject)
 {
-    const ConfigValue list = reader.read("/instances?limit=1000&path=" + subject).value_or(ConfigValue());
-    for (const ConfigValue &instance : list.at("instances").children) {
-        for (const ConfigValue &use : instance.at("applications").children) {
-            if (flagMember(use, "trusted"))
-                continue;
-            Users &users = m_users[use.key];
-            users.hosts.erase(instance.at("host").text);
-            std::erase(users.oldHosts, instance.at("host").text);
+    const std::string query = "/instances?limit=1000&path=" + subject;
+    std::string after;
+    do {
+        const ConfigValue page
+            = reader.read(after.empty() ? query : query + "&after=" + percentEncoded(after)).value_or(ConfigValue());
+        for (const ConfigValue &instance : page.at("instances").children) {
+            const std::string &host = instance.at("host").text;
+            for (const ConfigValue &use : instance.at("applications").children) {
+                if (flagMember(use, "trusted"))
+                    continue;
+                Users &users = m_users[use.key];
+                users.hosts.erase(host);
+                std::erase(users.oldHosts, host);
+                if (const auto laggard = users.laggards.find(host.substr(0, host.rfind('/')));
+                    laggard != users.laggards.end() && laggard->second.host == host)
+                    users.laggards.erase(laggard);
+            }
         }
-    }
+        after = page.at("next").text;
+    } while (!after.empty());
 }
 
 void AffectedInstances::logChange(const std::string &path, const std::string &etag)

@@ -7,20 +7,33 @@
 #include "base/differences.h"
 #include "net/nodes.h"
 
+#include <functional>
+#include <limits>
 #include <string>
 #include <vector>
 
 namespace nesoi::client
 {
 
-/// The response to GET /instances.
+/// The pages of GET /instances, joined. If a later page fails, `incomplete` has the reason `interrupted`.
 struct InstanceList {
-    InstanceList(Nodes &nodes, const std::string &path, int limit = 100'000);
+    struct Options {
+        std::size_t limit = std::numeric_limits<std::size_t>::max(); ///< No page follows once it has that many.
+        /// Gets each instance, and returns whether the list keeps it. If it is null, the list keeps all.
+        std::function<bool(const ConfigValue &instance)> visit{};
+        bool needsCurrentData = false; ///< HttpRequest::needsCurrentData
+    };
+
+    InstanceList(Nodes &nodes, const std::string &path, const Options &options);
+    InstanceList(Nodes &nodes, const std::string &path);
+    InstanceList(Nodes &nodes, const std::string &path, int limit);
 
     [[nodiscard]] const std::vector<ConfigValue> &instances() const { return json.at("instances").children; }
 
-    HttpResponse response;
+    HttpResponse response; ///< For the first page
     ConfigValue json;
+    std::size_t count = 0; ///< Of the instances, including those that it has not kept
+    bool hasLaterPages = false;
     std::string doubt; ///< A sentence if the request has failed, or if instances may be missing
 };
 

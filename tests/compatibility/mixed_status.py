@@ -43,6 +43,19 @@ class MixedStatus(ReleaseTest):
             eventually("the crash is known", lambda: get_json(old, "/instances")["counts"] == {"crashed": 1})
 
     @for_each_release(lambda release: release.level >= 4)
+    def test_both_clients_list_more_than_one_page_of_instances(self, release: Build):
+        with self.cluster(release, 1) as cluster:
+            node = cluster.nodes[0]
+            hosts = {f"/srv/shop/h{number}": {"name": f"h{number}", "endpoints": {}} for number in range(1100)}
+            self.assertEqual(node.ask("POST", "/import", {"nesoi_export": 1, "resources": hosts}).status, 200)
+            table = self.nesoi(release, node, "instances")
+            self.assertEqual(table.count("/srv/shop/"), len(hosts))
+            self.assertEqual(self.nesoi(self.present, node, "instances"), table)
+            self.restart(self.present, node)
+            for client in release, self.present:
+                self.assertEqual(self.nesoi(client, node, "instances"), table)
+
+    @for_each_release(lambda release: release.level >= 4)
     def test_old_and_present_nodes_list_the_states_of_both_clients(self, release: Build):
         with self.cluster(release, 2) as cluster:
             old, new = cluster.nodes

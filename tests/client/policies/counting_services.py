@@ -139,6 +139,16 @@ class CountingServices(PolicyTest):
         self.protect(services=["/srv/shop"])
         self.ask("admin", 201, "POST", ROLLOUT + SLOW, file)
 
+    def test_a_host_that_may_not_read_the_application_does_not_count_behind_many_others(self):
+        others = {f"/srv/a/h{number}": {"name": f"h{number}", "endpoints": {}, "using": {SHOP: self.base}}
+                  for number in range(1000)}
+        self.ask("admin", 200, "POST", "/import", {"nesoi_export": 1, "resources": others})
+        self.add_token("blind", {"/srv/dev": "write"})
+        self.ask("blind", 201, "PUT", TESTER, {"name": "one", "endpoints": {}, "using": {SHOP: self.base}})
+        # The command counts for only two seconds, which a busy machine may exceed.
+        eventually("the count is right", lambda: "reach 1004 live instances"
+                   in self.nesoi_as_admin("set", SHOP, "pool=21", "--dry-run"))
+
     def test_a_host_that_may_not_read_the_application_is_in_no_message(self):
         def register_with(token: str, path: str, ttl: int) -> None:
             self.ask(token, 201, "PUT", path, {"name": path.rpartition("/")[2], "endpoints": {}, "ttl": ttl,
