@@ -81,6 +81,7 @@ CgroupLimits CgroupLimits::read(const QString &root)
     CgroupLimits limits;
     for (const QString &folder : cgroupFolders(root, {})) {
         lowerCgroupLimit(limits.memoryBytes, readKernelNumber(folder + "/memory.max"_L1));
+        lowerCgroupLimit(limits.throttledAboveBytes, readKernelNumber(folder + "/memory.high"_L1));
         const QStringList cpu = readKernelFile(folder + "/cpu.max"_L1, u' ');
         lowerCgroupLimit(limits.processors, processorsOfQuota(cpu.value(0).toLongLong(), cpu.value(1).toLongLong()));
     }

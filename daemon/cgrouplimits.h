@@ -13,6 +13,7 @@ namespace nesoi
 /// The lowest limits of this process's control groups and their parents, with cgroup v1 or v2.
 struct CgroupLimits {
     std::optional<qint64> memoryBytes{};
+    std::optional<qint64> throttledAboveBytes{}; ///< `memory.high`: beyond it, the kernel slows the process down.
     std::optional<qint64> processors{}; ///< The quota of CPU time, rounded up to whole processors.
 
     /// Reads them from /proc and the mounted cgroup file systems. A file that cannot be read sets no limit.

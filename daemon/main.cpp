@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "allocator.h"
 #include "backup/backupfolder.h"
 #include "backup/backupprocess.h"
 #include "buildversion.h"
@@ -9,7 +10,6 @@
 #include "http/tlsserver.h"
 #include "keyfile.h"
 #include "logging.h"
-#include "memorywatch.h"
 #include "node.h"
 #include "options.h"
 #include "publicfile.h"
@@ -313,9 +313,9 @@ extern "C" Q_DECL_EXPORT int eventfd(unsigned int count, int flags) noexcept
 
 int main(int argc, char *argv[])
 {
+    shareOneHeapIfLimited(argv);
     prepareEnvironment();
     prepareProcess();
-    reserveLessIfLimited();
     if (const auto code = BackupProcess::runIfChild(argc, argv))
         return *code;
     const NodeApplication application(argc, argv);

@@ -3,16 +3,14 @@
 
 #include "memorywatch.h"
 
+#include "allocator.h"
 #include "cgrouplimits.h"
 #include "logging.h"
 
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
-#include <limits>
 
-#include <dlfcn.h>
-#include <pthread.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -43,76 +41,46 @@ private:
     QByteArray m_text;
 };
 
-/// Returns the soft limit of a resource, in bytes.
-qint64 softLimitOf(int resource)
+/// Returns how much resident memory `ulimit -d` and `ulimit -v` leave. They also count addresses that hold no data.
+qint64 memoryLeftByUlimits(const ProcessStatus &status)
 {
-    rlimit limit{RLIM_INFINITY, RLIM_INFINITY};
-    getrlimit(resource, &limit);
-    constexpr qint64 none = std::numeric_limits<qint64>::max();
-    return limit.rlim_cur == RLIM_INFINITY ? none : qint64(std::min<quint64>(limit.rlim_cur, none));
+    constexpr qint64 usualThreads = 28; // Pools start theirs only when they need them.
+    const qint64 stacks = (std::max(status.number("Threads:"), usualThreads) + 4) * limitedStackBytes;
+    // Addresses that were resident once are not lost, because the allocator uses them again.
+    const qint64 peak = status.bytes("RssAnon:") + status.bytes("VmHWM:") - status.bytes("VmRSS:");
+    const qint64 writable = status.bytes("VmData:");
+    const qint64 readOnly = status.bytes("VmSize:") - writable;
+    return std::min(softLimitOf(RLIMIT_DATA), softLimitOf(RLIMIT_AS) - readOnly) - std::max(stacks, writable - peak);
 }
 
-bool isLimited(int resource)
+qint64 usableMemoryWith(const CgroupLimits &limits)
 {
-    return softLimitOf(resource) < std::numeric_limits<qint64>::max();
-}
-
-/// By default, each thread of mimalloc 2 makes 32 MiB writable at once, and `ulimit -d` counts all of them. A few such
-/// steps can pass the limit between two measurements.
-void commitMemoryOnDemand()
-{
-    constexpr int eagerCommit = 3; // mi_option_eager_commit, which mimalloc 3 ignores
-    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): dlsym() knows no types.
-    static const auto disable = reinterpret_cast<void (*)(int)>(dlsym(RTLD_DEFAULT, "mi_option_disable"));
-    if (disable)
-        disable(eagerCommit);
+    const qint64 memory = qint64(sysconf(_SC_PHYS_PAGES)) * sysconf(_SC_PAGESIZE);
+    return std::min(memory, limits.memoryBytes.value_or(memory));
 }
 
 } // namespace
 
-qint64 MemoryWatch::UnusableAddresses::update(qint64 mapped, qint64 peak, qint64 threads, const MemoryUse &last)
-{
-    // Near the limit, growth must not count twice, or a few reads would use up the room for instances and rollbacks.
-    if (last.isHigh())
-        lastPeak = peak;
-    const qint64 before = bytes;
-    const qint64 measured = std::clamp<qint64>(mapped - peak, 0, threads * forEachThread);
-    // A new segment looks unusable until it fills. If it counted at once, the node would skip steps of its refusal.
-    const qint64 rise = std::max<qint64>(std::min(measured - bytes, peak - lastPeak), 0);
-    const qint64 withNewThreads = bytes + (threads - maxThreads) * forEachThread;
-    bytes = std::clamp(bytes + rise, std::min(withNewThreads, measured - forEachThread), measured + forEachThread);
-    maxThreads = std::max(maxThreads, threads);
-    lastPeak = std::max(lastPeak, peak);
-    if (last.isFull()) // Nor must a thread that starts now count both in `bytes` and in the reserve for it.
-        forLaterThreads = std::clamp<qint64>(forLaterThreads - (bytes - before), 0, maxForLaterThreads);
-    return bytes + forLaterThreads;
-}
-
-void reserveLessIfLimited()
-{
-    if (!isLimited(RLIMIT_DATA) && !isLimited(RLIMIT_AS))
-        return;
-    commitMemoryOnDemand();
-    constexpr size_t stackBytes = 4 << 20; // Twice what glibc gives a thread if the stack has no limit
-    pthread_attr_t attributes{};
-    pthread_attr_init(&attributes);
-    pthread_attr_setstacksize(&attributes, stackBytes);
-    pthread_setattr_default_np(&attributes);
-    pthread_attr_destroy(&attributes);
-}
-
 qint64 usableMemory()
 {
-    const qint64 memory = qint64(sysconf(_SC_PHYS_PAGES)) * sysconf(_SC_PAGESIZE);
-    return std::min(memory, CgroupLimits::read().memoryBytes.value_or(memory));
+    return usableMemoryWith(CgroupLimits::read());
 }
 
 MemoryWatch::MemoryWatch(const Store &store)
     : m_store(store)
     , m_status(QStringLiteral("/proc/self/status"), O_RDONLY)
 {
-    m_usableTimer.callOnTimeout([this] { m_usable = usableMemory(); });
-    m_usableTimer.start(std::chrono::seconds(10));
+    readLimits();
+    m_limitsTimer.callOnTimeout([this] { readLimits(); });
+    m_limitsTimer.start(std::chrono::seconds(10));
+}
+
+void MemoryWatch::readLimits()
+{
+    const CgroupLimits limits = CgroupLimits::read();
+    const std::lock_guard lock(m_mutex);
+    m_usable = usableMemoryWith(limits);
+    m_use.throttledAbove = limits.throttledAboveBytes.value_or(MemoryUse().throttledAbove);
 }
 
 MemoryUse MemoryWatch::measure()
@@ -122,28 +90,30 @@ MemoryUse MemoryWatch::measure()
         return m_use;
     m_nextMeasurement.setRemainingTime(std::chrono::milliseconds(10));
 
-    if (isLimited(RLIMIT_DATA)) // The limit may be new.
-        commitMemoryOnDemand();
+    if (m_use.used > m_use.limit / 2 && m_nextRelease.hasExpired()) {
+        releaseFreedMemory();
+        m_nextRelease.setRemainingTime(std::chrono::milliseconds(200));
+    }
     const ProcessStatus status(m_status);
     const qint64 used = status.bytes("RssAnon:"); // The kernel can drop the pages of files, so they do not count.
-    const qint64 peak = used + status.bytes("VmHWM:") - status.bytes("VmRSS:");
-    const qint64 threads = status.number("Threads:");
-    const qint64 ofData
-        = softLimitOf(RLIMIT_DATA) - m_unusableData.update(status.bytes("VmData:"), peak, threads, m_use);
-    const qint64 ofAll = softLimitOf(RLIMIT_AS) - m_unusableAll.update(status.bytes("VmSize:"), peak, threads, m_use);
-    qint64 limit = std::max({std::min(ofData, ofAll), used, qint64(1)});
-    if (const qint64 usable = m_usable; used <= usable) // Otherwise the kernel does not apply it to this process.
-        limit = std::min(limit, usable);
-    m_use.update(used, limit, m_store.size().stored);
+    qint64 limit = std::max({memoryLeftByUlimits(status), used, qint64(1)});
+    if (used <= m_usable) // Otherwise the kernel does not apply it to this process.
+        limit = std::min(limit, m_usable);
+    m_use.update(used, limit, m_store);
 
     if (m_use.isHigh() && m_nextWarning.hasExpired()) {
         m_nextWarning.setRemainingTime(std::chrono::minutes(10));
-        qCWarning(lcNode,
-                  "This node uses %lld of %lld MiB of memory, and refuses new data from 70%% on. Delete resources, or "
-                  "give all nodes more memory.",
-                  used >> 20, limit >> 20);
+        warn();
     }
     return m_use;
+}
+
+void MemoryWatch::warn() const
+{
+    const bool isThrottledFirst = m_use.throttledAbove < m_use.limit;
+    qCWarning(lcNode, "This node uses %lld of %lld MiB of memory, and %s. Delete resources, or give all nodes more memory.",
+              m_use.needed() >> 20, std::min(m_use.limit, m_use.throttledAbove) >> 20,
+              isThrottledFirst ? "is slowed down beyond that limit (MemoryHigh=)" : "refuses new data from 70% on");
 }
 
 } // namespace nesoi

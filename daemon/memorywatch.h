@@ -9,14 +9,10 @@
 #include <QDeadlineTimer>
 #include <QTimer>
 
-#include <atomic>
 #include <mutex>
 
 namespace nesoi
 {
-
-/// Under `ulimit -d` or `ulimit -v`, lets each thread reserve less memory in advance. Call it before the first starts.
-void reserveLessIfLimited();
 
 /// Returns the memory of the machine or of this process's control group.
 [[nodiscard]] qint64 usableMemory();
@@ -34,30 +30,17 @@ public:
     [[nodiscard]] MemoryUse measure();
 
 private:
-    /// What `ulimit -d` or `ulimit -v` counts although it never holds data, such as most of each stack. Addresses that
-    /// were resident once are not among them, because the allocator uses them again.
-    struct UnusableAddresses {
-        /// Returns the new estimate. mapped: all that the limit counts. peak: the most resident memory so far.
-        [[nodiscard]] qint64 update(qint64 mapped, qint64 peak, qint64 threads, const MemoryUse &last);
-
-        static constexpr qint64 maxForLaterThreads = 28 << 20;
-
-        qint64 forEachThread; ///< The most for its stack and its heap segment. More is an arena for later use.
-        qint64 bytes = 0;
-        qint64 lastPeak = 0;
-        qint64 maxThreads = 0;
-        qint64 forLaterThreads = maxForLaterThreads; ///< Pools start them only when they need them.
-    };
+    void readLimits();
+    void warn() const;
 
     const Store &m_store;
     const Descriptor m_status; ///< Stays open, because clients may use up all descriptors.
-    std::atomic<qint64> m_usable = usableMemory();
-    QTimer m_usableTimer;
+    QTimer m_limitsTimer;
 
     std::mutex m_mutex; ///< Guards what follows.
+    qint64 m_usable = 0; ///< usableMemory()
     MemoryUse m_use;
-    UnusableAddresses m_unusableData{14 << 20};
-    UnusableAddresses m_unusableAll{48 << 20};
+    QDeadlineTimer m_nextRelease;
     QDeadlineTimer m_nextMeasurement;
     QDeadlineTimer m_nextWarning;
 };

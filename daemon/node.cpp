@@ -278,7 +278,6 @@ struct DataParts {
     ClusterClock clock;
     Store store;
     MemoryWatch memory{store};
-    WorkingMemory workingMemory{[this] { return memory.measure(); }};
     ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
     std::unique_ptr<TokenIndex> tokens;
     std::unique_ptr<JwtVerifier> jwts; ///< Null in open mode.
@@ -327,7 +326,7 @@ struct ClusterParts {
                   .isCutOff = &port.budget.isCutOff,
                   .isStale = &port.budget.isStale},
                  std::move(port.transport), data.store, *data.writer, data.clock)
-        , schemaChecker(data.store, gossip)
+        , schemaChecker(data.store, gossip, port.budget.memory)
         , writes(data.store, schemaChecker, gossip.writes(), *data.writer)
         , secretKeys(data.store, keys.secrets, gossip, keys.security)
         , history(options.dataFile, data.store, gossip, keys.security, *data.writer)
@@ -568,6 +567,7 @@ Result<quint16, QString> Node::start()
         return *error;
     if (const auto error = d->data.open(d->options, *keys))
         return *error;
+    d->port.budget.memory.limitBy([this] { return d->data.memory.measure(); });
     // The lock of the data file also guards the marker of the audit log.
     if (const auto error = d->port.audit ? d->port.audit->start() : std::nullopt)
         return *error;
@@ -661,7 +661,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .dataFile = options.dataFile,
                                                         .representations = views->representations,
                                                         .budget = port.budget,
-                                                        .memory = data.workingMemory,
+                                                        .memory = port.budget.memory,
                                                         .gossip = cluster->gossip,
                                                         .security = keys.security,
                                                         .unreadable = keys.unreadable,

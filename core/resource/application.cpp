@@ -4,6 +4,7 @@
 #include "resource/application.h"
 
 #include "common/api/warnings/filewarnings.h"
+#include "common/files/formats/parsingcost.h"
 #include "common/files/patches/patches.h"
 #include "common/values/jsonsyntax.h"
 #include "common/values/secretreferences.h"
@@ -40,7 +41,13 @@ Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &lim
 {
     if (file.text.size() > maxFileDocumentBytes)
         return documentTooLarge();
-    auto source = parseForWarnings(file, fileParseLimits(limits));
+    const ParseLimits parseLimits = fileParseLimits(limits);
+    Result<ParsedSource, SyntaxError> source = SyntaxError();
+    const auto parse = [&] { source = parseForWarnings(file, parseLimits); };
+    if (!limits.memory)
+        parse();
+    else if (auto problem = limits.memory->runWith(parsingCostOfFile(file.format, file.text, parseLimits), parse))
+        return *std::move(problem);
     if (source)
         return ParsedFile{std::move(file), *std::move(source)};
     // Compat(0.3.0): The console matches ". Or name another format:".
@@ -109,7 +116,7 @@ Result<FileMembers, Problem> parseMarkedFile(const ConfigValue &member, const Js
     auto parsed = parseFile(*file, limits);
     if (!parsed) {
         Problem problem = parsed.error();
-        problem.pointer = "/config_file/text";
+        problem.pointer = problem.status == 503 ? nullptr : "/config_file/text";
         return problem;
     }
     if (config && !haveSameValues(parsed->source.values, *parseStrictJson(asStd(config->text))))

@@ -36,6 +36,15 @@ struct Document {
     void stamp(QByteArrayView updatedAt);
 };
 
+/// Decides whether there is memory for some work.
+class MemoryGrant
+{
+public:
+    virtual ~MemoryGrant() = default;
+    /// Runs the work as soon as these bytes are free, or returns why there is no room for it.
+    [[nodiscard]] virtual std::optional<Problem> runWith(qint64 bytes, const std::function<void()> &work) = 0;
+};
+
 struct DocumentLimits {
     int maxDepth = 64; ///< Of a request's JSON.
     qint64 maxFileBytes = std::numeric_limits<qint64>::max(); ///< Of an application's file.
@@ -43,6 +52,7 @@ struct DocumentLimits {
     /// Stores `config` and `config_file` unchecked if there are both.
     /// Compat(0.1.0): This restores pairs that disagree, which such a node may have stored.
     bool acceptsMismatch = false;
+    MemoryGrant *memory = nullptr; ///< For parsing a file; may be null.
 };
 
 inline constexpr int maxStoredDepth = 1000; ///< The highest value of --max-depth.

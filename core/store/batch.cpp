@@ -339,7 +339,7 @@ Result<QByteArray, Problem> Batch::fitIntoLimits(const WriteRequest &request, co
     const Document &document = request.document;
     const auto growthWith = [&](QByteArrayView fields) {
         StorageGrowth growth;
-        growth.add(request.client, storedSize(document.path.text(), document.text) + fields.size(), current);
+        growth.add(request.client, document, fields, current);
         return growth;
     };
     const auto keepOwner = [&](const QByteArray &fields) {

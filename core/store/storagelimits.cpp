@@ -15,12 +15,16 @@ namespace nesoi
 namespace
 {
 
-// Values of MemoryUse::ratio(). The rest of the memory is for reads, heartbeats and the writes of other nodes.
+// Shares of MemoryUse::limit. The rest of the memory is for reads, heartbeats and the writes of other nodes.
 constexpr double highMemory = 0.6;
 constexpr double fullMemory = 0.7;
 constexpr double maxMemoryForGrowth = 0.84;
 constexpr double maxMemoryForInstances = 0.87;
 constexpr double maxMemoryForSmallWrites = 0.9;
+constexpr double maxMemoryForRequests = 0.95;
+
+constexpr qint64 memoryWithoutData = 8 << 20;
+constexpr qint64 parsesAtOnce = 2; ///< For a read, and on a thread of the node. Neither can be refused.
 
 QByteArray describeUsage(const Account &account)
 {
@@ -57,20 +61,49 @@ Problem storageFull(StorageLimits::Shortage shortage, const QByteArray &usage)
 
 } // namespace
 
-void StorageGrowth::add(QByteArrayView client, qint64 size, const RecordPointer &replaced)
+void StorageGrowth::add(QByteArrayView client, const Document &document, QByteArrayView fields,
+                        const RecordPointer &replaced)
 {
+    const MemoryCost before = replaced ? MemoryCost::of(*replaced) : MemoryCost();
+    const MemoryCost after = MemoryCost::of(document.path.kind(), document.path.text(), document.text);
+    memory.lasting += after.lasting - before.lasting;
+    if (after.parsing > before.parsing)
+        memory.parsing = std::max(memory.parsing, after.parsing);
+
+    const qint64 size = storedSize(document.path.text(), document.text) + fields.size();
     const qint64 freed = replaced ? storedSizeOf(*replaced) : 0;
     total += size - freed;
     const bool hasSameWriter = replaced && replaced->fields().isEmpty() && replaced->client() == client;
     own += hasSameWriter || (replaced && ownerOf(*replaced) == tokenNameOf(client)) ? size - freed : size;
 }
 
-void MemoryUse::update(qint64 nowUsed, qint64 nowLimit, qint64 stored)
+void MemoryUse::update(qint64 nowUsed, qint64 nowLimit, const Store &store)
 {
     used = nowUsed;
     limit = nowLimit;
+    ofData = store.memoryCost();
     if (!storedWithRoom || !isFull())
-        storedWithRoom = stored;
+        storedWithRoom = store.size().stored;
+}
+
+qint64 MemoryUse::needed(const StorageGrowth &growth) const
+{
+    // A part of what no write may fill is enough to parse most resources.
+    const qint64 forParsing = parsesAtOnce * std::max(ofData.parsing, growth.memory.parsing) - limit / 20;
+    const qint64 forData = memoryWithoutData + ofData.lasting + growth.memory.lasting + std::max<qint64>(forParsing, 0);
+    return std::max(used + growth.total, forData);
+}
+
+qint64 MemoryUse::roomForRequests() const
+{
+    const qint64 taken = std::max(used, memoryWithoutData + ofData.lasting) + parsesAtOnce * ofData.parsing;
+    // The allocator keeps what earlier requests have freed, so some memory is available however much seems to be used.
+    return std::max(qint64(maxMemoryForRequests * double(limit)) - taken, limit / 64);
+}
+
+double MemoryUse::ratio() const
+{
+    return double(needed()) / double(std::min(limit, throttledAbove));
 }
 
 bool MemoryUse::isHigh() const
@@ -80,7 +113,7 @@ bool MemoryUse::isHigh() const
 
 bool MemoryUse::isFull() const
 {
-    return ratio() >= fullMemory;
+    return double(needed()) >= fullMemory * double(limit);
 }
 
 QByteArray describeLargestAccounts(const Store &store)
@@ -111,6 +144,7 @@ void StorageLimits::count(const Record &record, const RecordPointer &replaced)
     const qint64 size = storedSizeOf(record);
     const qint64 freed = replaced ? storedSizeOf(*replaced) : 0;
     m_growth += size - freed;
+    m_growthInMemory += MemoryCost::of(record).lasting - (replaced ? MemoryCost::of(*replaced).lasting : 0);
     m_growthByOwner[ownerOf(record).toByteArray()] += size;
     if (replaced)
         m_growthByOwner[ownerOf(*replaced).toByteArray()] -= freed;
@@ -140,9 +174,13 @@ bool StorageLimits::fitsStorage(QByteArrayView client, const StorageGrowth &grow
 bool StorageLimits::fitsMemory(QByteArrayView client, const StorageGrowth &growth, WritePurpose purpose) const
 {
     const qint64 added = m_growth + growth.total;
-    const double ratio = m_memory.ratio(added);
+    const MemoryCost cost{m_growthInMemory + growth.memory.lasting, growth.memory.parsing};
+    const double ratio = double(m_memory.needed({.total = added, .memory = cost})) / double(m_memory.limit);
     if (ratio < fullMemory)
         return true;
+    // A write that needs nothing more may be the way out, if the node has got more data than it would have accepted.
+    if (growth.memory.lasting <= 0 && growth.memory.parsing == 0)
+        return double(m_memory.used) < maxMemoryForSmallWrites * double(m_memory.limit);
     // This much data is harmless even if it needs fifteen times its size.
     const qint64 little = m_memory.limit / 512;
     const qint64 excess = m_store.size().stored + added - m_memory.storedWithRoom.value_or(0);

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "resource/document.h"
 #include "resource/problem.h"
 #include "store/store.h"
 
@@ -21,9 +22,10 @@ namespace nesoi
 struct StorageGrowth {
     qint64 total = 0; ///< To the stored data.
     qint64 own = 0; ///< To the client's account. It includes what the client takes over from other accounts.
+    MemoryCost memory{}; ///< `parsing` is that of the most expensive write that raises it for its path.
 
-    /// Adds a write. size: storedSizeOf() its record. replaced: the current record or tombstone; may be null.
-    void add(QByteArrayView client, qint64 size, const RecordPointer &replaced);
+    /// Adds a write. replaced: the current record or tombstone; may be null.
+    void add(QByteArrayView client, const Document &document, QByteArrayView fields, const RecordPointer &replaced);
 };
 
 /// What a write is for. If the memory runs short, the earlier values are refused first.
@@ -33,17 +35,23 @@ enum class WritePurpose : quint8 {
     ReturningInstance, ///< It registers a host that the cluster knows, perhaps as a tombstone.
 };
 
-/// The real memory of a node, in bytes. With its indexes, a resource can need many times its storedSize().
+/// The real memory of a node, in bytes (docs/internals/memory.md).
 struct MemoryUse {
-    qint64 used = 0;
+    qint64 used = 0; ///< As it was measured
+    MemoryCost ofData{}; ///< Store::memoryCost()
     qint64 limit = std::numeric_limits<qint64>::max();
+    qint64 throttledAbove = std::numeric_limits<qint64>::max(); ///< `MemoryHigh=`, which only causes the warning
     /// Store::Size::stored at the last time when the memory was not full. The data may always return to this size,
     /// because the allocator keeps much of what deletions free, and so `used` does not show it.
     std::optional<qint64> storedWithRoom{};
 
-    /// Takes over a measurement. stored: Store::Size::stored.
-    void update(qint64 nowUsed, qint64 nowLimit, qint64 stored);
-    [[nodiscard]] double ratio(qint64 growth = 0) const { return double(used + growth) / double(limit); }
+    /// Takes over a measurement.
+    void update(qint64 nowUsed, qint64 nowLimit, const Store &store);
+    /// Returns what the node uses, or will need for its data and for these writes if that is more.
+    [[nodiscard]] qint64 needed(const StorageGrowth &growth = {}) const;
+    [[nodiscard]] qint64 roomForRequests() const; ///< For all together, without ofData.parsing
+    /// Returns the share of the lower of the two limits that is needed().
+    [[nodiscard]] double ratio() const;
     [[nodiscard]] bool isHigh() const; ///< Whether the operator should be warned.
     [[nodiscard]] bool isFull() const; ///< Whether the node begins to refuse new data.
 };
@@ -87,6 +95,7 @@ private:
     const MemoryUse m_memory;
     const bool m_isOpen;
     qint64 m_growth = 0;
+    qint64 m_growthInMemory = 0; ///< MemoryCost::lasting
     std::map<QByteArray, qint64, std::less<>> m_growthByOwner;
     Shortage m_shortage = Shortage::None;
     QByteArray m_largestAccounts; ///< Kept, because it needs a look at all accounts.

@@ -304,6 +304,7 @@ Change Store::apply(const RecordPointer &record)
     if (current)
         m_size.stored -= storedSizeOf(*current);
     m_accounts.replace(current.data(), record.data());
+    m_memoryCosts.replace(current.data(), record.data());
     m_policies.replace(current.data(), record.data());
     m_size.revocations += int(isRevocationTombstone(record)) - int(isRevocationTombstone(current));
     if (record->isTombstone()) {
@@ -366,6 +367,7 @@ void Store::drop(std::span<const RecordPointer> records)
         m_parts.remove(*record);
         m_size.stored -= storedSizeOf(*record);
         m_accounts.replace(record.data(), nullptr);
+        m_memoryCosts.replace(record.data(), nullptr);
         m_policies.replace(record.data(), nullptr);
         m_size.revocations -= int(isRevocationTombstone(record));
         if (record->pathKind() == Kind::Token)
@@ -410,6 +412,12 @@ Store::Size Store::size() const
     size.services = std::ssize(collectionsOf(Kind::Host));
     size.tombstones = m_tombstones.size() - size.revocations;
     return size;
+}
+
+MemoryCost Store::memoryCost() const
+{
+    const std::shared_lock lock(m_mutex);
+    return m_memoryCosts.total(std::ssize(collectionsOf(Kind::Host)));
 }
 
 Account Store::accountOf(QByteArrayView client) const

@@ -6,6 +6,7 @@
 #include "store/accounts.h"
 #include "store/entitytag.h"
 #include "store/hostorigins.h"
+#include "store/memorycost.h"
 #include "store/mentionindex.h"
 #include "store/partindex.h"
 #include "store/policyindex.h"
@@ -213,6 +214,7 @@ public:
         qint64 stored = 0; ///< Sum of storedSizeOf() over all records, including tombstones.
     };
     [[nodiscard]] Size size() const;
+    [[nodiscard]] MemoryCost memoryCost() const; ///< Of all records, including tombstones.
     /// Returns the account of a Record::client, or of a name from ownerOf().
     [[nodiscard]] Account accountOf(QByteArrayView client) const;
     [[nodiscard]] std::vector<Account> accounts() const; ///< Ordered by name.
@@ -256,6 +258,7 @@ private:
     mutable PartIndex m_parts;
     Size m_size;
     Accounts m_accounts;
+    MemoryCosts m_memoryCosts;
     PolicyIndex m_policies;
     MentionIndex m_mentions;
     HostOrigins m_origins;

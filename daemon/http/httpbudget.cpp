@@ -45,9 +45,15 @@ bool HttpBudget::takeSharedOutput(const QByteArray &body, qint64 limit)
 {
     const std::pair key(body.constData(), body.size());
     const std::lock_guard lock(m_sharedMutex);
-    if (!m_sharedBodies.contains(key) && !takeOutput(body.size(), limit))
-        return false;
-    ++m_sharedBodies[key];
+    if (!m_sharedBodies.contains(key)) {
+        auto reservation = std::make_unique<MemoryReservation>(memory);
+        const bool lacksMemory = reservation->growTo(body.size()).has_value();
+        // One body always passes. It exists already, and the others wait for it.
+        if ((lacksMemory && !m_sharedBodies.empty()) || !takeOutput(body.size(), limit))
+            return false;
+        m_sharedBodies[key].memory = std::move(reservation);
+    }
+    ++m_sharedBodies[key].clients;
     return true;
 }
 
@@ -55,7 +61,7 @@ void HttpBudget::releaseSharedOutput(const QByteArray &body)
 {
     const std::lock_guard lock(m_sharedMutex);
     const auto place = m_sharedBodies.find({body.constData(), body.size()});
-    if (--place->second > 0)
+    if (--place->second.clients > 0)
         return;
     m_sharedBodies.erase(place);
     outputBuffered.fetch_sub(body.size(), std::memory_order_relaxed);
@@ -73,6 +79,12 @@ bool BudgetShare::chargeInput(qint64 size, bool isEssential)
         return true;
     m_input += more;
     const qint64 total = m_budget.inputBuffered.fetch_add(more, std::memory_order_relaxed) + more;
+    if (size <= MemoryReservation::freeBytes || isEssential)
+        m_inputMemory.reset();
+    else if (!m_inputMemory)
+        m_inputMemory = std::make_unique<MemoryReservation>(m_budget.memory);
+    if (m_inputMemory && m_inputMemory->growTo(size))
+        return false;
     return more < 0 || total <= m_budget.limits.maxInputBuffered + (isEssential ? Reserve::extraBytes : 0);
 }
 
@@ -95,13 +107,18 @@ bool BudgetShare::reserveOutput(const Response &response, Claim claim)
             m_largeBody = response.body;
         return hasLargeBody();
     }
-    const bool isTaken = m_budget.takeOutput(size, limit);
-    m_output += isTaken ? size : 0;
-    return isTaken;
+    auto memory = claim.hasSource ? std::make_unique<MemoryReservation>(m_budget.memory) : nullptr;
+    if ((memory && memory->growTo(2 * BodySource::partSize)) || !m_budget.takeOutput(size, limit))
+        return false;
+    m_output += size;
+    m_sourceMemory = std::move(memory);
+    return true;
 }
 
 bool BudgetShare::chargeOutput(qint64 unsent, bool hasSource)
 {
+    if (!hasSource)
+        m_sourceMemory.reset();
     if (unsent == 0 && hasLargeBody())
         m_budget.releaseSharedOutput(std::exchange(m_largeBody, QByteArray()));
     const qint64 more = (hasLargeBody() ? 0 : unsent) + (hasSource ? sourceCharge(m_budget.limits) : 0) - m_output;

@@ -7,9 +7,11 @@
 #include "http/reserve.h"
 #include "http/response.h"
 #include "http/tlsserver.h"
+#include "http/workingmemory.h"
 
 #include <atomic>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <utility>
 
@@ -26,6 +28,7 @@ struct HttpBudget {
     std::atomic<int> workers{0};
     std::atomic<int> connections{0}; ///< Connections that are served or waiting to be served.
     Reserve reserve;
+    WorkingMemory memory;
     std::atomic<qint64> inputBuffered{0};
     std::atomic<qint64> outputBuffered{0};
 
@@ -37,8 +40,13 @@ struct HttpBudget {
     void releaseSharedOutput(const QByteArray &body);
 
 private:
+    struct SharedBody {
+        std::unique_ptr<MemoryReservation> memory;
+        int clients = 0;
+    };
+
     std::mutex m_sharedMutex; ///< Guards what follows.
-    std::map<std::pair<const char *, qsizetype>, int> m_sharedBodies; ///< The number of clients of each.
+    std::map<std::pair<const char *, qsizetype>, SharedBody> m_sharedBodies;
 };
 
 /// What the buffers of one connection use of the HttpBudget.
@@ -73,6 +81,8 @@ private:
     HttpBudget &m_budget;
     qint64 m_input = 0;
     qint64 m_output = 0;
+    std::unique_ptr<MemoryReservation> m_inputMemory; ///< Only for a large request
+    std::unique_ptr<MemoryReservation> m_sourceMemory; ///< Only for a BodySource
     QByteArray m_largeBody; ///< The body being sent, if it counts as HttpBudget::takeSharedOutput().
 };
 

@@ -4,21 +4,22 @@
 #include "http/workingmemory.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace nesoi
 {
 
-WorkingMemory::WorkingMemory(std::function<MemoryUse()> measure)
-    : m_measure(std::move(measure))
+std::optional<Problem> WorkingMemory::runWith(qint64 bytes, const std::function<void()> &work)
 {
+    MemoryReservation reservation(*this);
+    auto problem = reservation.waitFor(bytes);
+    if (!problem)
+        work();
+    return problem;
 }
 
 bool WorkingMemory::take(qint64 bytes)
 {
-    const MemoryUse use = m_measure();
-    // The allocator keeps what earlier requests have freed, so some memory is available however much seems to be used.
-    const qint64 room = std::max(use.limit - use.limit / 20 - use.used, use.limit / 64);
+    const qint64 room = m_measure().roomForRequests();
     qint64 reserved = m_reserved;
     while (bytes <= room - reserved) {
         if (m_reserved.compare_exchange_weak(reserved, reserved + bytes))
@@ -34,7 +35,10 @@ MemoryReservation::MemoryReservation(WorkingMemory &memory)
 
 MemoryReservation::~MemoryReservation()
 {
-    m_memory.m_reserved -= m_bytes;
+    if (m_bytes > 0)
+        m_memory.m_reserved -= m_bytes;
+    if (m_turn)
+        m_memory.m_lent -= m_borrowed;
 }
 
 std::optional<Problem> MemoryReservation::growTo(qint64 bytes)
@@ -51,6 +55,19 @@ std::optional<Problem> MemoryReservation::growTo(qint64 bytes)
                        .subtype = "memory"};
     m_bytes += step;
     return std::nullopt;
+}
+
+std::optional<Problem> MemoryReservation::waitFor(qint64 bytes)
+{
+    if (bytes <= freeBytes)
+        return std::nullopt;
+    // A large share would make the next request fail, although that only has to wait for this one.
+    if (bytes <= m_memory.m_measure().roomForRequests() / 8 && !growTo(bytes))
+        return std::nullopt;
+    m_turn = std::unique_lock(m_memory.m_turn);
+    m_borrowed = std::clamp<qint64>(m_memory.m_measure().ofData.parsing - m_memory.m_lent, 0, bytes);
+    m_memory.m_lent += m_borrowed;
+    return growTo(bytes - m_borrowed);
 }
 
 } // namespace nesoi

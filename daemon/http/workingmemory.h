@@ -8,27 +8,35 @@
 
 #include <atomic>
 #include <functional>
+#include <mutex>
 #include <optional>
 
 namespace nesoi
 {
 
 /// The memory that the stored data leaves for requests. A request whose need grows with the data or with its body takes
-/// a MemoryReservation first, so that many of them together cannot exhaust the node.
+/// a MemoryReservation first, so that many of them together cannot exhaust the node (docs/internals/memory.md).
 ///
 /// Threads: any.
-class WorkingMemory
+class WorkingMemory : public MemoryGrant
 {
 public:
-    explicit WorkingMemory(std::function<MemoryUse()> measure);
+    /// Call it before the first reservation. Without it, the memory has no limit.
+    void limitBy(std::function<MemoryUse()> measure) { m_measure = std::move(measure); }
+    [[nodiscard]] qint64 limit() const { return m_measure().limit; } ///< Of the whole node, for the sizes of caches
+
+    /// Uses MemoryReservation::waitFor().
+    [[nodiscard]] std::optional<Problem> runWith(qint64 bytes, const std::function<void()> &work) override;
 
 private:
     friend class MemoryReservation;
 
     [[nodiscard]] bool take(qint64 bytes);
 
-    const std::function<MemoryUse()> m_measure;
+    std::function<MemoryUse()> m_measure = [] { return MemoryUse(); };
     std::atomic<qint64> m_reserved = 0;
+    std::recursive_mutex m_turn; ///< Guards what follows.
+    qint64 m_lent = 0; ///< Of the memory that is set aside for parsing a stored resource
 };
 
 /// A share of the WorkingMemory, which it returns when it is destroyed. Keep it for as long as the memory is in use. A
@@ -46,11 +54,17 @@ public:
     /// A size of up to freeBytes is never refused.
     [[nodiscard]] std::optional<Problem> growTo(qint64 bytes);
 
+    /// Like growTo(), for work that ends on this thread without waiting for others. If the memory is short, such calls
+    /// take turns. MemoryCost::parsing of a stored resource is never refused. Call it once.
+    [[nodiscard]] std::optional<Problem> waitFor(qint64 bytes);
+
     static constexpr qint64 freeBytes = 256 * 1024;
 
 private:
     WorkingMemory &m_memory;
     qint64 m_bytes = 0; ///< Beyond freeBytes
+    std::unique_lock<std::recursive_mutex> m_turn;
+    qint64 m_borrowed = 0; ///< Its part of WorkingMemory::m_lent
 };
 
 } // namespace nesoi

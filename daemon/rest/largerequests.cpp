@@ -10,6 +10,7 @@
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
+#include "rest/requestmemory.h"
 
 #include <QElapsedTimer>
 #include <QSemaphore>
@@ -88,8 +89,10 @@ void LargeRequests::add(const ApiCall &call, const Route &route)
         if (review)
             review(response);
     };
+    const auto memory = std::make_shared<MemoryReservation>(call.node.memory);
+    const auto noRoom = memory->growTo(call.request.body.size());
     const auto copy = std::make_shared<const RequestCopy>(call.request);
-    const auto task = [&node = call.node, &worker = call.worker, &route, copy, resource = call.resource,
+    const auto task = [&node = call.node, &worker = call.worker, &route, copy, memory, resource = call.resource,
                        access = call.access, responded](std::optional<Problem> refusal) {
         if (!Authenticator(node).isCurrent(access))
             refusal = tokenChanged();
@@ -99,7 +102,7 @@ void LargeRequests::add(const ApiCall &call, const Route &route)
         timer.start();
         const auto response = refusal
             ? Response::refusal(*refusal)
-            : route.handler({node, worker, request, request.target, resource, access, handling, nullptr});
+            : handleWithinMemory({node, worker, request, request.target, resource, access, handling, nullptr}, route);
         if (response)
             request.reply().then(std::identity())(*response);
         else // Otherwise the next patch would build on the old version, and the Writer would have to apply it again.
@@ -108,7 +111,7 @@ void LargeRequests::add(const ApiCall &call, const Route &route)
     // Readers may send checks and batches, so each of these routes has only one lane.
     const QByteArray own = laneOfResource(call, route);
     const QByteArray lane = own.isEmpty() ? QByteArray(route.pattern) : own;
-    if (const auto refusal = m_queue.add(lane, call.request.body.size(), task))
+    if (const auto refusal = noRoom ? noRoom : m_queue.add(lane, call.request.body.size(), task))
         task(refusal);
 }
 

@@ -12,6 +12,7 @@
 #include "rest/handlers/rollouthandler.h"
 #include "rest/handlers/statuslisthandler.h"
 #include "rest/largerequests.h"
+#include "rest/requestmemory.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/uploadslips.h"
 #include "rollout/rolloutservice.h"
@@ -295,7 +296,7 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
     const ApiCall call{m_node,         m_context, request,  request.target,
                        match.resource, *access,   handling, match.consulQuery ? &*match.consulQuery : nullptr};
     const bool isLarge = m_node.largeRequests->takes(call, *match.route);
-    auto response = isLarge ? std::nullopt : match.route->handler(call);
+    auto response = isLarge ? std::nullopt : handleWithinMemory(call, *match.route);
     review(call, match, response, isLarge);
     if (isLarge)
         m_node.largeRequests->add(call, *match.route);

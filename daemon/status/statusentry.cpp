@@ -310,8 +310,8 @@ constexpr auto statusTable = [] {
         {Upgraded, asUsual, // Compat(0.1.0): It has no ids.
          "It has met no node since its upgrade: check the other nodes and the network. If they are all gone for good, "
          "an administrator must run nesoi voters unset --force on this node."},
-        {MemoryLow, "The node {address} uses more than 60% of its memory, and refuses new data from 70% on.",
-         "Delete resources, or give all nodes more memory."},
+        {MemoryLow, "The node {address} uses more than 60% of its memory.",
+         "Delete resources, or give all nodes more memory. A node refuses new data from 70% of a hard limit on."},
     });
 }();
 

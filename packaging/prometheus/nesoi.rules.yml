@@ -112,7 +112,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory."
-          description: It refuses new data from 70% on. Delete resources, or give all nodes more memory.
+          description: It refuses new data from 70% of a hard limit on. Delete resources, or give all nodes more memory.
 
       - alert: NesoiSecretsKeyMissing
         expr: nesoi_secret_versions_without_key > 0

@@ -53,6 +53,7 @@ void TestCgroupLimits::theLowestLimitsCount_data()
     row("no cgroups", "", "", {}, none, none);
     row("v2 without limits", "0::/a", v2, {{"a/memory.max", "max"}, {"a/cpu.max", "max 100000"}}, none, none);
     row("v2 in a container", "0::/", v2, {{"memory.max", "8589934592"}, {"cpu.max", "200000 100000"}}, 8589934592, 2);
+    row("memory.high refuses nothing", "0::/", v2, {{"memory.max", "max"}, {"memory.high", "1000"}}, none, none);
     row("a part of a processor", "0::/", v2, {{"cpu.max", "1000 100000"}}, none, 1);
     row("v2 with parents", "0::/a/b/c", v2,
         {{"a/memory.max", "1000"},

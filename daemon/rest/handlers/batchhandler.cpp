@@ -28,6 +28,7 @@ namespace
 
 constexpr size_t maxBatchRequests = 100;
 constexpr qint64 maxBatchTextBytes = 16 * 1024 * 1024; ///< Of the resources that a batch reads and writes.
+constexpr qint64 copiesOfBatchText = 4; ///< While the response is put together
 
 /// One request of a batch.
 struct BatchEntry {
@@ -232,6 +233,7 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
     std::map<ResourcePath, QByteArrayView> newSchemas = newSchemasOf(*entries);
     std::map<ResourcePath, Write> writes;
     qint64 textBytes = 0;
+    MemoryReservation memory(m_node.memory);
     for (const BatchEntry &entry : *entries) {
         const auto note = std::make_shared<RequestNote>(m_node.audit, call.request, call.identity(),
                                                         entry.method == "GET" ? RequestNote::Kind::Other
@@ -251,6 +253,8 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
         QByteArray &text = responses->texts.emplace_back();
         if (const auto problem = checkBatchEntry(entry, call.access, textBytes)) {
             text = finish(Response::of(*problem));
+        } else if (const auto noRoom = memory.growTo(copiesOfBatchText * textBytes)) {
+            text = finish(Response::of(*noRoom));
         } else if (entry.method == "GET") {
             text = printBatchResponse(getRecord(m_node.store, {.path = entry.path, .conditions = entry.conditions}));
             textBytes += text.size();

@@ -294,7 +294,7 @@ void addProcess(const NodeContext &node, MetricsText &text)
                 double(std::clock()) / double(CLOCKS_PER_SEC));
     text.single("process_resident_memory_bytes", "gauge", "Resident memory.", residentBytes());
     text.single("nesoi_memory_used_ratio", "gauge",
-                "How much of its memory the node uses; from 0.7 on, it refuses new data.",
+                "How much of its memory the node needs; from 0.7 of a hard limit on, it refuses new data.",
                 node.writer.memory().ratio());
     text.single("process_open_fds", "gauge", "Open file descriptors.", openDescriptors());
 }

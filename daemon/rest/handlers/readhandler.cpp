@@ -10,6 +10,7 @@
 #include "rest/handlers/reviewwarnings.h"
 #include "rest/handlers/rolloutparthandler.h"
 #include "rest/handlers/statuslisthandler.h"
+#include "rest/requestmemory.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
 #include "rollout/requests/reviews.h"
@@ -38,6 +39,9 @@ bool hasSeenVersion(const NodeContext &node, const Read &read)
 
 Response getApplication(const NodeContext &node, const Read &read)
 {
+    MemoryReservation memory(node.memory);
+    if (const auto problem = memory.waitFor(read.isOfFile ? parsingCostAt(node.store, read.path) : 0))
+        return Response::refusal(*problem);
     Response response = read.rolloutHost.isEmpty() ? getRecord(node.store, read) : getForRolloutHost(node, read);
     const bool showsState = !read.isOfFile && (response.status == 200 || response.status == 404);
     if (const auto time = showsState ? recoveryTimeOf(node.store, read.path) : std::nullopt)

@@ -19,7 +19,7 @@ namespace nesoi
 namespace
 {
 
-constexpr qsizetype maxCachedSchemaBytes = 64 * 1024 * 1024;
+constexpr qint64 maxCachedSchemaBytes = 64 * 1024 * 1024;
 constexpr quint64 quickCheckSteps = 50'000; ///< About half a millisecond.
 
 Problem unusableSchema(const Record &schema, const Problem &cause)
@@ -65,12 +65,23 @@ std::optional<Problem> findViolationsWith(SchemaChecker::Effort effort, qsizetyp
     return budget.steps == 0 ? quickCheckNotEnough() : std::move(problem);
 }
 
+/// Returns what the trees of both sides need. Compiling a schema takes about as much again.
+qint64 memoryForCheck(const SchemaCheck &check)
+{
+    qint64 ofOthers = 0;
+    for (const RecordPointer &other : check.counterparts)
+        ofOthers = std::max(ofOthers, MemoryCost::parsingOf(other->body()));
+    const qint64 own = MemoryCost::parsingOf(check.text);
+    return own + ofOthers + (check.isOfSchema() ? own : ofOthers);
+}
+
 } // namespace
 
-SchemaChecker::SchemaChecker(const Store &store, const GossipService &gossip)
+SchemaChecker::SchemaChecker(const Store &store, const GossipService &gossip, WorkingMemory &memory)
     : m_store(store)
     , m_gossip(gossip)
-    , m_cache(maxCachedSchemaBytes)
+    , m_memory(memory)
+    , m_cache(std::min(maxCachedSchemaBytes, memory.limit() / 32))
     , m_queue({.name = "schema",
                .threads = 2,
                .maxLaneBytes = 16 << 20,
@@ -195,7 +206,10 @@ bool SchemaChecker::guardNeedsFullEffort(const Problem &problem)
 std::optional<Problem> SchemaChecker::runLater(const QByteArray &lane, const SchemaCheck &check, Done done)
 {
     return m_queue.add(lane, check.text.size(), [this, check, done = std::move(done)](std::optional<Problem> refusal) {
-        done(refusal ? std::move(refusal) : run(check, Effort::Full));
+        std::optional<Problem> violation;
+        if (!refusal)
+            refusal = m_memory.runWith(memoryForCheck(check), [&] { violation = run(check, Effort::Full); });
+        done(refusal ? std::move(refusal) : std::move(violation));
     });
 }
 

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "http/workingmemory.h"
 #include "rest/checkqueue.h"
 #include "schema/jsonschema.h"
 #include "store/schemacheck.h"
@@ -37,7 +38,7 @@ public:
     };
     using Done = std::function<void(std::optional<Problem> problem)>;
 
-    SchemaChecker(const Store &store, const GossipService &gossip);
+    SchemaChecker(const Store &store, const GossipService &gossip, WorkingMemory &memory);
 
     /// Checks a write with full effort, and gives it the guard. The caller submits it.
     [[nodiscard]] std::optional<Problem> prepare(WriteRequest &write);
@@ -78,6 +79,7 @@ private:
 
     const Store &m_store;
     const GossipService &m_gossip;
+    WorkingMemory &m_memory;
     std::mutex m_cacheMutex;
     QCache<QByteArray, JsonSchema> m_cache; ///< By the text of the schema.
     /// Their writes own them. Only guards use this, and batches run one at a time.

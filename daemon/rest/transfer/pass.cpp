@@ -182,9 +182,8 @@ std::optional<Problem> Pass::count(const PendingWrite &change)
     m_hasWrites = true;
     m_protection.add(change.request);
     const RecordPointer current = m_node.store.findIncludingTombstone(path);
-    const qint64 size = storedSize(path.text(), body) + fields.size();
-    m_growth.add(m_origin.client, size, current);
-    m_size += size;
+    m_growth.add(m_origin.client, change.request.document, fields, current);
+    m_size += storedSize(path.text(), body) + fields.size();
     // The rest of the file need not be read if this much alone is too much.
     const bool isTooMuch = m_growth.total > 0 && m_size > m_node.writer.maxStorage();
     return isTooMuch ? std::optional(doesNotFit(m_node.writer.maxStorage())) : std::nullopt;

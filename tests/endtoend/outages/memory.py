@@ -11,14 +11,13 @@ import subprocess
 from collections.abc import Callable
 from pathlib import Path
 
+from support.limitednodes import DATA_LIMIT, MIB, LimitedNodeTest
 from support.needs import needs
 from support.patience import eventually
-from support.processes import MEMORY, Node, free_port
+from support.processes import Node, free_port
 from support.recipes import program
-from support.transfers import TransferTest, export_of
+from support.transfers import export_of
 
-MIB = 1 << 20
-DATA_LIMIT = ["prlimit", f"--data={256 * MIB}:"]
 Write = tuple[str, str, str | bytes]  # The method, the path and the body
 
 
@@ -45,30 +44,7 @@ def secret_versions(number: int) -> Write:
     return "PUT", f"/secrets/s{number % 50}", str(number).ljust(65536, "x")
 
 
-class MemoryTest(TransferTest):
-    """All requests have the token that fills the memory, so none passes as that of a small client."""
-
-    parent_folder = MEMORY
-
-    def setUp(self) -> None:
-        super().setUp()
-        if re.search(r"lib[at]san", subprocess.run(["ldd", self.nesoid], capture_output=True, text=True).stdout):
-            self.skipTest("Sanitizers need more memory than these limits allow.")
-        for kind in "cluster", "secrets":
-            self._run_nesoid(f"--new-{kind}-key", self.folder / kind)
-
-    def start_limited(self, wrapper: list[str], *options: object) -> Node:
-        key = "--cluster-key-file", self.folder / "cluster"
-        node = self.new_node(*key, "--secrets-key-file", self.folder / "secrets", "--threads", 4, "--max-storage", "1G",
-                             *options)
-        node.token = self._run_nesoid(*key, "--admin-token")
-        node.start(wrapper=wrapper)
-        return node
-
-    def ratio(self, node: Node) -> float:
-        page = self.send(200, node, "GET", "/metrics").body
-        return float(re.findall(rb"(?m)^nesoi_memory_used_ratio (\S+)", page)[0])
-
+class MemoryTest(LimitedNodeTest):
     def warnings(self, node: Node) -> int:
         return node.request("GET", "/status")[1].count(b"60% of its memory")
 
@@ -220,3 +196,24 @@ class ControlGroup(MemoryTest):
             self.node.put("/app/shop", {"config": str(number).ljust(900_000)})
         self.node.kill()
         self.node.start(wrapper=self.wrapper)
+
+    def test_memory_high_causes_the_warning_but_refuses_nothing(self) -> None:
+        self.node.kill()
+        (self.folder / "memory.high").write_text(f"{32 * MIB}\n")
+        self.node.start(wrapper=self.wrapper)
+        for number in range(40):
+            self.node.put(f"/app/{number}", {"config": "x" * 1_000_000})
+        self.assertGreater(self.ratio(self.node), 1)
+        eventually("the status warns", lambda: self.warnings(self.node))
+        self.assertIn("of 32 MiB of memory, and is slowed down beyond that limit (MemoryHigh=)", self.node.log())
+
+    def test_a_file_is_refused_before_it_is_parsed(self) -> None:
+        values = "[" + "0," * 500_000 + "0]"
+        copies = f"a: &a [{'0,' * 560}0]\nb: [{'*a,' * 560}0]\n"
+        for file_format, text in ("toml", f"a = {values}"), ("yaml", values), ("yaml", copies):
+            refusal = self.begin(self.node, "PUT", f"/app/shop/config?format={file_format}", text).getresponse()
+            self.assertEqual(json.load(refusal).get("subtype"), "memory")
+        usual = "".join(f"service{i}:\n  host: db{i}.example.com\n  tags:\n    - a\n    - b\n" for i in range(15_000))
+        self.send(201, self.node, "PUT", "/app/shop/config?format=yaml", usual)
+        self.send(200, self.node, "PUT", "/app/shop/config?format=yaml", usual + "more: 1\n")
+        self.send(200, self.node, "PUT", "/app/shop/config?format=text", values)

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/requestmemory.h"
+
+#include "common/files/formats/parsingcost.h"
+#include "rest/handlers/batchhandler.h"
+#include "rest/handlers/checkhandler.h"
+#include "rest/handlers/handlers.h"
+#include "rest/handlers/patchhandler.h"
+#include "rest/handlers/rollouthandler.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// A file reserves the memory for its values by itself, because that depends on its format. So does each request of a
+/// batch.
+qint64 costOfRequestBody(const ApiCall &call, const Route &route)
+{
+    constexpr qint64 copies = 4; // The decoded body, its canonical text, the record and the response
+    const QByteArrayView body = call.request.body;
+    const bool hasOnlyText = route.handler == putFile || route.handler == postBatch || route.handler == putSecret
+        || (route.handler == postRollout && !call.target.value("document"))
+        || (route.handler == postCheck && call.target.value("format"));
+    return std::max<qint64>(copies * body.size(), hasOnlyText ? 0 : parsingCostOfJson(asStd(body)));
+}
+
+qint64 costOfStoredResource(const ApiCall &call, const Route &route)
+{
+    // evaluateRead() reserves for the first, because a long poll makes its response later.
+    if (!call.resource || route.handler == getResource || route.access == Access::Consul
+        || route.handler == postKeepAlive || route.handler == deleteRecord)
+        return 0;
+    const bool isOfApplication = call.resource->text().startsWith("/app/");
+    const qint64 once = parsingCostAt(call.node.store, isOfApplication ? call.resource->subject() : *call.resource);
+    const bool patches = route.handler == patchRecord || (route.handler == postCheck && hasPatchType(call.request));
+    if (patches) // It has the document, and the file with its outline before and after the change.
+        return 4 * once;
+    return isOfApplication ? once : 0;
+}
+
+} // namespace
+
+qint64 parsingCostAt(const Store &store, const ResourcePath &path)
+{
+    const RecordPointer record = store.find(path);
+    return record ? MemoryCost::parsingOf(record->body()) : 0;
+}
+
+std::optional<Response> handleWithinMemory(const ApiCall &call, const Route &route)
+{
+    MemoryReservation reservation(call.node.memory);
+    const qint64 bytes = route.access == Access::Members
+        ? 0
+        : std::max(costOfRequestBody(call, route), costOfStoredResource(call, route));
+    if (const auto problem = reservation.waitFor(bytes))
+        return Response::refusal(*problem);
+    return route.handler(call);
+}
+
+} // namespace nesoi
