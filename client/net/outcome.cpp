@@ -9,6 +9,7 @@
 #include "common/text/names.h"
 #include "net/copies.h"
 #include "net/resourcechanges.h"
+#include "net/watchposition.h"
 
 #include <algorithm>
 #include <set>
@@ -24,12 +25,6 @@ namespace
 
 constexpr int maxConditionalDeletions = 3; ///< After these, a deletion removes whichever version there is.
 constexpr std::chrono::seconds historyHeadTimeout{3}; ///< An import must not wait long for what only adds a warning.
-
-/// Returns the part of an entity tag that orders versions, even if a proxy has changed the tag. It is empty for none.
-std::string_view timeInTag(std::string_view etag)
-{
-    return etag.substr(etag.find('"') + 1, 16);
-}
 
 /// index: the response to GET /. The name is empty in open mode.
 std::string tokenNameIn(const HttpResponse &index)
@@ -164,8 +159,8 @@ std::vector<ConfigValue> findSuccessors(const std::vector<ConfigValue> &history,
         if (etag.empty() && event != "replaced")
             return event == "created" ? std::vector{entry} : successors;
         // The history lacks heartbeats, so the successor of one names an earlier version.
-        if (timeInTag(entry.at("etag").text) > timeInTag(etag) && !etag.empty()
-            && timeInTag(stringMember(entry, "replaces")) <= timeInTag(etag))
+        if (versionOfTag(entry.at("etag").text) > versionOfTag(etag) && !etag.empty()
+            && versionOfTag(stringMember(entry, "replaces")) <= versionOfTag(etag))
             successors.push_back(entry);
     }
     return successors;
@@ -333,7 +328,7 @@ WriteOutcome WriteSender::judge(HttpResponse response, const Intent &intent)
         return {std::move(response)};
 
     HttpResponse current = read(path);
-    const bool isNewer = current.status == 200 && timeInTag(current.etag) > timeInTag(etag);
+    const bool isNewer = current.status == 200 && versionOfTag(current.etag) > versionOfTag(etag);
     if (isNewer && isResult && isResult(parseResponse(current.body)) && !isByOtherClient(path, current.etag))
         return accept(std::move(current), intent);
     if (isNewer || (isMissingResource(current) && !etag.empty())) {
@@ -354,7 +349,7 @@ std::optional<WriteOutcome> WriteSender::searchHistory(const HttpResponse &respo
     const HttpResponse list = read(intent.path + "/history");
     const std::vector<ConfigValue> history = (list.status == 200 ? parseResponse(list.body) : ConfigValue()).children;
     const auto isDeletion = [&intent](const ConfigValue &entry) {
-        return entry.at("event").text == "deleted" && timeInTag(entry.at("etag").text) > timeInTag(intent.etag);
+        return entry.at("event").text == "deleted" && versionOfTag(entry.at("etag").text) > versionOfTag(intent.etag);
     };
     const auto isOwnDeletion = [&](const ConfigValue &entry) { return isDeletion(entry) && !isByOtherClient(entry); };
     if (!intent.isResult && std::ranges::any_of(history, isOwnDeletion))
@@ -390,7 +385,7 @@ bool WriteSender::isByOtherClient(const std::string &path, const std::string &et
 {
     const ConfigValue history = parseResponse(read(path + "/history").body);
     return std::ranges::any_of(history.children, [&](const ConfigValue &entry) {
-        return timeInTag(entry.at("etag").text) == timeInTag(etag) && isByOtherClient(entry);
+        return versionOfTag(entry.at("etag").text) == versionOfTag(etag) && isByOtherClient(entry);
     });
 }
 
