@@ -7,6 +7,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/exitcode.h"
+#include "base/newfile.h"
 #include "base/output.h"
 #include "base/pins.h"
 #include "common/api/instances/hostattributes.h"
@@ -16,6 +17,7 @@
 #include "common/text/names.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/filelimits.h"
 #include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/refusedapplications.h"
@@ -90,7 +92,12 @@ Plan planWithRetries(Nodes &nodes, const Folder &folder, const ApplyOptions &opt
 /// Reads and checks the folders. Logs what it ignores, and all errors.
 Plan planFolder(Nodes &nodes, const ApplyOptions &options)
 {
-    Folder folder = readFolders(options.folders, options.prefix, options.projectFile);
+    const auto checkLimits = [&nodes](const std::string &application, const FolderFile &file) -> std::optional<Error> {
+        const auto refusal = checkFileLimits(nodes, application, file.bytes, evidentFormatOf(file.path, {}));
+        // If no node responds, the plan says so.
+        return refusal && refusal->status != 0 ? std::optional(Error{problemOf(*refusal)}) : std::nullopt;
+    };
+    Folder folder = readFolders(options.folders, options.prefix, options.projectFile, checkLimits);
     std::string ignored;
     for (const IgnoredEntry &entry : folder.ignored)
         ignored.append(ignored.empty() ? "" : ", ").append(entry.shown);

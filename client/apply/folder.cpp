@@ -66,7 +66,7 @@ void parseFolderFile(Folder &folder, FolderFile &file, const std::optional<Error
 }
 
 void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &applications, const FilePath &path,
-                   ConfigFormat format, const FilePath &workingTree)
+                   ConfigFormat format, const FilePath &workingTree, const FolderFileCheck &check)
 {
     const bool isSchema = toLowerCase(path.stem().extension().string()) == ".schema";
     const std::string stem = (isSchema ? path.stem().stem() : path.stem()).string();
@@ -97,12 +97,15 @@ void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &app
     if (!bytes)
         return folder.unusable.push_back(bytes.error());
     file.bytes = *std::move(bytes);
-    parseFolderFile(folder, file, findMergeConflict(file.bytes));
+    std::optional<Error> problem = findMergeConflict(file.bytes);
+    if (!problem && &file == &files.config)
+        problem = check(name, file);
+    parseFolderFile(folder, file, problem);
 }
 
 /// Returns the files of one folder. Adds its other entries and its errors to `all`.
 std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::string &path, bool isOneOfSeveral,
-                                                       const std::string &skippedFile)
+                                                       const std::string &skippedFile, const FolderFileCheck &check)
 {
     std::error_code error;
     std::set<FilePath> entries;
@@ -124,11 +127,22 @@ std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::s
         const std::string slash = isFolder ? "/" : "";
         const std::string name = entry.filename().string() + slash;
         if (format && !isFolder)
-            addFolderFile(all, applications, entry, *format, workingTree);
+            addFolderFile(all, applications, entry, *format, workingTree, check);
         else
             all.ignored.push_back({name, isOneOfSeveral ? entry.string() + slash : name});
     }
     return applications;
+}
+
+bool hasFileWithStem(const FilePath &folder, const FilePath &file)
+{
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+         entry.increment(error)) {
+        if (entry->path().stem() == file.stem())
+            return true;
+    }
+    return false;
 }
 
 /// Other pairs, such as shop.yaml and shop.env, are more likely meant for two applications.
@@ -195,13 +209,19 @@ Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile
     return merged->bytes();
 }
 
-Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile)
+Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile,
+                   const FolderFileCheck &check)
 {
     Folder folder;
     folder.prefix = prefix;
     folder.isEnvironment = paths.size() > 1 || !prefix.empty();
-    for (const std::string &path : paths) {
-        for (auto &[name, later] : readOneFolder(folder, path, paths.size() > 1, skippedFile)) {
+    for (auto path = paths.begin(); path != paths.end(); ++path) {
+        const auto checkIfFinal = [&](const std::string &name, const FolderFile &file) -> std::optional<Error> {
+            const std::optional<Error> problem = check ? check(name, file) : std::nullopt;
+            const auto hasOverlay = [&](const std::string &later) { return hasFileWithStem(later, file.path); };
+            return problem && std::none_of(path + 1, paths.end(), hasOverlay) ? problem : std::nullopt;
+        };
+        for (auto &[name, later] : readOneFolder(folder, *path, paths.size() > 1, skippedFile, checkIfFinal)) {
             FolderApplication &files = folder.applications[name];
             mergeFolderFile(folder, files.config, std::move(later.config), false);
             mergeFolderFile(folder, files.schema, std::move(later.schema), true);

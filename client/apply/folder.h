@@ -8,7 +8,9 @@
 #include "common/files/formats/format.h"
 #include "common/values/value.h"
 
+#include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -56,8 +58,13 @@ struct Folder {
     std::vector<Error> invalid; ///< Files with syntax errors, and those that cannot be merged
 };
 
+/// Returns why the file of an application is not worth parsing.
+using FolderFileCheck = std::function<std::optional<Error>(const std::string &application, const FolderFile &file)>;
+
 /// Reads and parses the files of folders, but not those of their subfolders. A file of a later folder is a merge patch
 /// on the earlier one with its name. prefix: comes before each name. skippedFile: may be empty.
-Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile);
+/// check: may be null. Its problem counts unless a later folder has an overlay, which may make the file smaller.
+Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile,
+                   const FolderFileCheck &check = {});
 
 } // namespace nesoi::client

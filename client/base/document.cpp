@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdint>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -31,6 +32,16 @@ std::size_t invalidSequenceSize(std::string_view bytes)
             return size;
     }
     return 1;
+}
+
+/// Returns how many bytes of a regular file follow the present position. Returns 0 for other files.
+std::uint64_t remainingSizeOf(int file)
+{
+    using Status = struct stat;
+    Status status{};
+    if (file < 0 || fstat(file, &status) != 0 || !S_ISREG(status.st_mode))
+        return 0;
+    return static_cast<std::uint64_t>(std::max<off_t>(status.st_size - lseek(file, 0, SEEK_CUR), 0));
 }
 
 } // namespace
@@ -65,19 +76,25 @@ ConfigValue jsonObject(const JsonMembers &members)
 Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize)
 {
     const int file = path == "-" ? dup(STDIN_FILENO) : open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    const std::uint64_t knownSize = remainingSizeOf(file);
+    bool isTooLarge = knownSize > maxSize;
     std::string text;
+    text.reserve(isTooLarge ? 0 : static_cast<std::size_t>(knownSize));
     ssize_t count = file < 0 ? -1 : 1;
     std::array<char, 65536> buffer{};
-    while (count > 0 && text.size() <= maxSize) {
+    while (count > 0 && !isTooLarge) {
         count = read(file, buffer.data(), buffer.size());
-        text.append(buffer.data(), static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
+        const auto size = static_cast<std::size_t>(std::max<ssize_t>(count, 0));
+        isTooLarge = size > maxSize - text.size();
+        if (!isTooLarge)
+            text.append(buffer.data(), size);
     }
     const int error = errno;
     if (file >= 0)
         close(file);
     if (count < 0)
         return Error{path + " cannot be read: " + std::strerror(error) + '.'};
-    if (text.size() > maxSize)
+    if (isTooLarge)
         return Error{path + " is larger than " + std::to_string(maxSize) + " bytes."};
     return text;
 }

@@ -47,6 +47,11 @@ NewFileFormat formatOfNewFile(const std::string &file, std::string_view bytes, c
                   "--format."};
 }
 
+std::optional<ConfigFormat> evidentFormatOf(const std::string &file, const ConfigValue &current)
+{
+    return hasUnknownExtension(file) ? std::nullopt : std::optional(formatOfNewFile(file, {}, current).format);
+}
+
 bool isEmptyInput(const std::string &file, std::string_view bytes)
 {
     return isNamelessFile(file) && isBlankText(bytes);

@@ -31,6 +31,9 @@ struct NewFileFormat {
 [[nodiscard]] NewFileFormat formatOfNewFile(const std::string &file, std::string_view bytes,
                                             const ConfigValue &current);
 
+/// Returns the format of formatOfNewFile(), or nothing if only the parsed content can tell it.
+[[nodiscard]] std::optional<ConfigFormat> evidentFormatOf(const std::string &file, const ConfigValue &current);
+
 /// Returns whether a nameless file has only white space.
 [[nodiscard]] bool isEmptyInput(const std::string &file, std::string_view bytes);
 

@@ -26,6 +26,7 @@ namespace
 
 constexpr std::size_t blockBytes = 65536;
 constexpr std::size_t maxPipeBytesInMemory = 16U << 20U; ///< Smaller pipes need no folder that is writable.
+constexpr std::uint64_t maxPipeBytes = std::uint64_t{16} << 30U; ///< An endless pipe must not fill the disk.
 
 Error readProblem(const std::string &path)
 {
@@ -76,6 +77,8 @@ std::optional<Error> UploadFile::open(const std::string &path)
             return count < 0 ? std::optional(readProblem(path)) : std::nullopt;
         m_head.append(block.data(), static_cast<std::size_t>(count));
     }
+    if (!hasSize && !mayBeUsable())
+        return Error{(path == "-" ? "The input" : path) + " is neither an export nor a backup."};
     if (!hasSize)
         return copyRestOfPipe(path);
     m_restOffset = lseek(m_rest, 0, SEEK_CUR);
@@ -97,6 +100,8 @@ std::optional<Error> UploadFile::copyRestOfPipe(const std::string &path)
     for (ssize_t count = 0; !problem && (count = ::read(pipe, block.data(), block.size())) != 0;) {
         if (count < 0)
             problem = readProblem(path);
+        else if (size() > maxPipeBytes)
+            problem = Error{"A pipe may have at most 16 GiB. Save the input in a regular file, and name that."};
         else if (!writeToDescriptor(m_rest, {block.data(), static_cast<std::size_t>(count)}))
             problem = copyProblem();
         else
@@ -105,6 +110,14 @@ std::optional<Error> UploadFile::copyRestOfPipe(const std::string &path)
     }
     close(pipe);
     return problem;
+}
+
+/// Returns whether the beginning is that of a backup, or of JSON, which may have comments.
+bool UploadFile::mayBeUsable() const
+{
+    const std::string text = normalizeUnicode(std::string_view(m_head).substr(0, blockBytes));
+    const std::size_t first = text.find_first_not_of(" \t\r\n");
+    return isGzip() || isDataFile() || (first != std::string::npos && first == text.find_first_of("{[#/"));
 }
 
 bool UploadFile::isExport() const

@@ -18,10 +18,11 @@
 namespace nesoi::client
 {
 
-/// A file of any size that is the body of requests.
+/// An export or a backup of any size that is the body of requests.
 ///
 /// It can be read repeatedly, so that it can go to another node. A pipe is therefore read to its end first: its
-/// beginning into memory, and the rest into a temporary file without a name.
+/// beginning into memory, and the rest into a temporary file without a name. A long pipe is refused if its beginning
+/// is neither of the two.
 class UploadFile
 {
 public:
@@ -45,6 +46,7 @@ public:
     [[nodiscard]] std::optional<std::size_t> read(std::uint64_t offset, std::span<char> buffer) const;
 
 private:
+    [[nodiscard]] bool mayBeUsable() const;
     std::optional<Error> copyRestOfPipe(const std::string &path);
 
     std::string m_head; ///< The first bytes

@@ -115,10 +115,15 @@ struct KeyMatch {
 KeyMatch longestKeyMatch(const ConfigValue &value, KeyParts key)
 {
     KeyMatch best;
+    std::size_t maxNameSize = 0;
+    for (const ConfigValue &child : value.children)
+        maxNameSize = std::max(maxNameSize, child.key.size());
     for (std::size_t count = 1; count <= key.size(); ++count) {
         if (count > 1 && (key.front().kind == KeyPart::Kind::Quoted || key[count - 1].kind == KeyPart::Kind::Quoted))
             break;
         ValuePath::value_type step = joinKeyParts(key.first(count));
+        if (count > 1 && std::get<std::string>(step).size() > maxNameSize)
+            break;
         if (count == 1 && value.type == ValueType::Array)
             step = stepOfPart(key.front());
         const ConfigValue *child = childAtStep(value, step);
@@ -187,6 +192,25 @@ ConfigValue valueOfAssignment(const Assignment &assignment, const ConfigValue *c
     const ValueType type = current != nullptr ? current->type : ValueType::Null;
     return valueOfText(assignment.value,
                        hasOnlyStringValues(format) && type == ValueType::Null ? ValueType::String : type);
+}
+
+/// Returns the number of levels of arrays and objects.
+std::size_t nestingOf(const ConfigValue &value)
+{
+    std::size_t deepest = 0;
+    for (const ConfigValue &child : value.children)
+        deepest = std::max(deepest, nestingOf(child));
+    return value.type == ValueType::Object || value.type == ValueType::Array ? deepest + 1 : 0;
+}
+
+/// Refuses what no node can accept. Only a node knows its own limit, so it has to refuse the rest.
+std::optional<Error> checkNesting(std::size_t levels)
+{
+    if (levels <= ParseLimits().maxDepth)
+        return std::nullopt;
+    return Error{"The assignment nests values " + std::to_string(levels)
+                 + " levels deep. Nodes accept 63 levels, unless they have another --max-depth. If the dots are a part "
+                   "of one name, put it in double quotes."};
 }
 
 /// Returns why a path does not fit the values. Its missing parts can be created.
@@ -333,14 +357,16 @@ Result<std::vector<ValuePath>, Error> assignValues(ConfigValue &values, const st
         const Result<ValuePath, Error> path = resolveKey(values, assignment.key, format);
         if (!path)
             return path.error();
+        const ConfigValue *current = valueAtPath(values, *path);
+        ConfigValue value = valueOfAssignment(assignment, current, format);
+        if (std::optional<Error> problem = checkNesting(path->size() + nestingOf(value)))
+            return *std::move(problem);
         if (std::optional<Error> problem = checkValuePath(values, *path))
             return *std::move(problem);
         if (std::ranges::any_of(paths, [&](const ValuePath &earlier) { return beginsWithPath(earlier, *path); })
             || std::ranges::any_of(removed, [&](const ValuePath &earlier) { return beginsWithPath(*path, earlier); }))
             return Error{keyOfPath(*path) + " is set twice. Leave one out."};
         paths.push_back(*path);
-        const ConfigValue *current = valueAtPath(values, *path);
-        ConfigValue value = valueOfAssignment(assignment, current, format);
         // Otherwise min=10 would leave `min: 010`, which is 8 in YAML 1.1.
         if (current != nullptr && current->type == ValueType::Number && value.type == ValueType::Number
             && current->text == value.text && format == ConfigFormat::Yaml)

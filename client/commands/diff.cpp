@@ -9,8 +9,10 @@
 #include "commands/common/projectfile.h"
 #include "commands/common/requester.h"
 #include "common/files/advice/guessformat.h"
+#include "net/filelimits.h"
 #include "net/historypages.h"
 #include "net/instancelist.h"
+#include "net/refusal.h"
 #include "net/resourcechanges.h"
 
 #include <algorithm>
@@ -99,11 +101,14 @@ Result<DiffOperand, int> readApplicationOperand(CommonOptions &common, const std
 }
 
 /// Returns an application as it would be with this file, or logs why it cannot have it and returns the exit code.
-Result<DiffOperand, int> readFileOperand(const std::string &file, const DiffOperand &application)
+Result<DiffOperand, int> readFileOperand(Nodes &nodes, const std::string &file, const DiffOperand &application)
 {
     const Result<std::string, Error> bytes = readFile(file, maxBodyBytes);
     if (!bytes)
         return logError(bytes.error().text);
+    if (const auto refusal = checkFileLimits(nodes, application.document.at("name").text, *bytes,
+                                             evidentFormatOf(file, application.document)))
+        return logRefusal(*refusal);
     const ConfigFormat format = formatOfNewFile(file, *bytes, application.document).format;
     const Result<ConfigValue, Error> document = withConfigFile(application.document, *bytes, format);
     if (!document)
@@ -120,8 +125,8 @@ int diffPair(CommonOptions &common, const std::vector<std::string> &operands, bo
     Result<DiffOperand, int> from = readApplicationOperand(common, application);
     if (!from)
         return from.error() == NoNode ? NoNode : WrongUsage;
-    Result<DiffOperand, int> to
-        = isApplicationOperand(other) ? readApplicationOperand(common, other) : readFileOperand(other, *from);
+    Result<DiffOperand, int> to = isApplicationOperand(other) ? readApplicationOperand(common, other)
+                                                              : readFileOperand(common.nodes, other, *from);
     if (!to)
         return to.error() == NoNode ? NoNode : WrongUsage;
     if (beginsWithFile)

@@ -11,6 +11,7 @@
 #include "common/text/names.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/filelimits.h"
 #include "net/nodes.h"
 #include "net/outcome.h"
 #include "net/refusal.h"
@@ -282,8 +283,12 @@ bool EditCommand::hasText(const ConfigValue &version, const std::string &text, c
 
 int EditCommand::store(const std::string &text)
 {
-    const Result<ConfigValue, SyntaxError> json = parseStrictJson(decodeText(text).text);
-    const bool isFile = m_draft.isFile || !json;
+    if (const auto refusal
+        = m_draft.isFile ? std::nullopt : checkFileLimits(m_common.nodes, m_options.application, text))
+        return fail(*refusal);
+    const Result<ConfigValue, SyntaxError> json
+        = m_draft.isFile ? SyntaxError() : parseStrictJson(decodeText(text).text);
+    const bool isFile = !json;
     const ConfigValue *config = isFile ? nullptr : &*json;
     const bool isNew = m_draft.etag.empty();
     AffectedInstances affected(m_common.nodes, {m_path});

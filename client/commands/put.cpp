@@ -10,6 +10,8 @@
 #include "common/text/encoding.h"
 #include "net/affectedinstances.h"
 #include "net/dryrun.h"
+#include "net/filelimits.h"
+#include "net/refusal.h"
 
 #include <cstdio>
 #include <memory>
@@ -21,6 +23,9 @@ namespace nesoi::client
 
 namespace
 {
+
+/// A larger schema, policy or token is sent as it is, so that a node can refuse it before anything parses it.
+constexpr std::size_t maxConvertedBytes = maxFileDocumentBytes;
 
 struct PutOptions {
     std::string path;
@@ -119,11 +124,14 @@ int putFile(CommonOptions &common, const PutOptions &options)
     Result<std::string, Error> body = readFile(file, maxBodyBytes);
     if (!body)
         return logError(body.error().text, WrongUsage);
-    if (isSchemaPath(path) || matchesPath(path, {"/policies/*", "/tokens/*"}))
+    if (const auto refusal = isConfigPath(path) ? checkFileLimits(common.nodes, nameInPath(path), *body) : std::nullopt)
+        return reportRefusal(*refusal, common.printsJson);
+    const bool isConverted = body->size() <= maxConvertedBytes;
+    if (isConverted && (isSchemaPath(path) || matchesPath(path, {"/policies/*", "/tokens/*"})))
         body = strictDocumentText(file, *body);
     if (!body)
         return logError(body.error().text);
-    if (matchesPath(path, {"/policies/*"}))
+    if (isConverted && matchesPath(path, {"/policies/*"}))
         body = withJoinedWaves(*body);
     const bool lacksFormat = isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format");
     ConfigValue current;

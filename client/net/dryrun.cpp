@@ -6,7 +6,9 @@
 #include "base/newfile.h"
 #include "base/output.h"
 #include "common/text/encoding.h"
+#include "common/values/jsonsyntax.h"
 #include "net/affectedinstances.h"
+#include "net/filelimits.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 
@@ -36,6 +38,11 @@ Result<ConfigValue, int> documentAfter(Nodes &nodes, const HttpRequest &write, C
         logWarnings(response.warnings);
         return parseResponse(response.body);
     }
+    // Only applications have a check, but the same --max-body applies to all documents.
+    if (const auto refusal = compactJsonSize(write.body) > printCompact(before).size()
+            ? checkFileLimits(nodes, nameInPath(write.url), write.body)
+            : std::nullopt)
+        return reportRefusal(*refusal, printsJson);
     const Result<ConfigValue, SyntaxError> body = parseStrictJson(normalizeUnicode(write.body));
     if (!body)
         return logError("The document is not valid JSON: " + body.error().message() + '.');

@@ -23,6 +23,9 @@ namespace nesoi::client
 namespace
 {
 
+/// Of a file that `nesoi run` can have written: the largest document and the values of its secrets, in UTF-16.
+constexpr std::size_t maxDeliveredBytes = 4 * maxFileDocumentBytes;
+
 constexpr const char *versionAttribute = "user.nesoi.version";
 
 /// Returns an empty path if no variable names a folder.
@@ -232,12 +235,12 @@ void SideFile::remove() const
     m_entry.temporary().remove();
 }
 
-std::optional<std::string> readRegularFile(const std::string &path)
+std::optional<std::string> readRegularFile(const std::string &path, std::size_t maxBytes)
 {
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error))
         return std::nullopt;
-    Result<std::string, Error> bytes = readFile(std::filesystem::absolute(path, error), maxOfflineBytes);
+    Result<std::string, Error> bytes = readFile(std::filesystem::absolute(path, error), maxBytes);
     return bytes ? std::optional(*std::move(bytes)) : std::nullopt;
 }
 
@@ -263,7 +266,7 @@ std::string recordedPosition(const std::string &file)
 
 std::optional<Configuration> readLastFile(const std::string &file)
 {
-    const std::optional<std::string> bytes = readRegularFile(file);
+    const std::optional<std::string> bytes = readRegularFile(file, maxDeliveredBytes);
     const std::optional<ConfigFormat> recorded = recordedFormat(file);
     if (!bytes || (bytes->empty() && !recorded)) // Users create an empty file to set its permissions.
         return std::nullopt;
@@ -276,6 +279,8 @@ std::optional<Configuration> readLastFile(const std::string &file)
 
 std::optional<Configuration> parseLastFile(const std::string &bytes, ConfigFormat format)
 {
+    if (bytes.size() > maxDeliveredBytes)
+        return std::nullopt;
     const std::string text = decodeText(bytes).text;
     Result<ParsedSource, SyntaxError> source = parseSource(format, text);
     if (!source)

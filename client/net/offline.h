@@ -75,7 +75,7 @@ private:
 };
 
 /// Returns nothing unless the path names a regular file that can be read.
-std::optional<std::string> readRegularFile(const std::string &path);
+std::optional<std::string> readRegularFile(const std::string &path, std::size_t maxBytes = maxOfflineBytes);
 
 /// Records the format of a regular file for readLastFile(): in an extended attribute, or else in the cache.
 void recordFormat(const std::string &file, ConfigFormat format);

@@ -16,6 +16,7 @@
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/dryrun.h"
+#include "net/filelimits.h"
 #include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/refusedapplications.h"
@@ -466,6 +467,8 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
             log("Instances have refused the stored version. To try it again: nesoi rollout " + path + " FILE --retry");
         return {reportNoChange(options)};
     }
+    if (const auto refusal = checkFileLimits(nodes, candidate.application, candidate.bytes, candidate.format))
+        return {reportRefusal(*refusal, options.printsJson)};
     // The message of a node about a syntax error may quote a secret.
     Result<ConfigValue, Error> after = withConfigFile(current, candidate.bytes, candidate.format);
     if (!after)
@@ -497,6 +500,8 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     if (const std::optional<Error> problem = checkEmptyInput(file, *bytes, before))
         return logError(problem->text);
     if (!format) {
+        if (const auto refusal = hasUnknownExtension(file) ? checkFileLimits(nodes, application, *bytes) : std::nullopt)
+            return reportRefusal(*refusal, options.printsJson);
         const NewFileFormat chosen = formatOfNewFile(file, *bytes, before);
         format = chosen.format;
         logWarning(chosen.warning);

@@ -105,7 +105,7 @@ struct Command {
     std::string unexpectedWordsMessage;
     std::vector<Example> examples;
     bool usesNodes = true; ///< False: the options for the nodes are not checked, and their files are not read.
-    ExitCode outputFailure = Failure; ///< The exit code if the output cannot be written
+    ExitCode outputFailure = Failure; ///< The exit code if the output cannot be written, or memory runs out
     /// Optional; checks the options together, and completes what follows from them. An error is WrongUsage.
     std::function<std::optional<Error>()> check;
     std::function<int()> run; ///< Returns the exit code. It is empty for a group of commands.

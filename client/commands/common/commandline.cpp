@@ -4,6 +4,7 @@
 // The only source that includes CLI11, whose header is slow to compile.
 
 #include "commands/common/commandline.h"
+#include "base/outofmemory.h"
 #include "base/output.h"
 #include "buildversion.h"
 #include "commands/common/helptext.h"
@@ -217,6 +218,7 @@ std::string convertValue(const Option &option, std::string &value)
 
 std::optional<int> CommandLine::parse(std::vector<std::string> words)
 {
+    exitIfOutOfMemory(Failure);
     // The words after "--" belong to another program, so they are not parsed.
     if (const auto dashes = std::ranges::find(words, "--"); dashes != words.end()) {
         m_common.hasDashes = true;
@@ -264,6 +266,7 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
     if (app.get_subcommands().empty())
         return logError("Name a command, such as `nesoi members`. `nesoi --help` lists all of them.", WrongUsage);
     m_chosen = find(selectedName(&app));
+    exitIfOutOfMemory(m_chosen->outputFailure);
     const std::optional<Error> problem = check();
     if (!problem)
         return std::nullopt;

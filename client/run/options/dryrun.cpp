@@ -201,7 +201,7 @@ void DryRun::checkFile(const std::string &path, const std::string *bytes, const 
         m_knowsAllFiles = false;
         return;
     }
-    const bool differs = file->kind == Stream || readRegularFile(path) != *bytes;
+    const bool differs = file->kind == Stream || readRegularFile(path, bytes->size()) != *bytes;
     const bool keepsEdit = differs && m_options.keepsEdits && wouldKeepEdit(path, *bytes);
     const bool changes = differs && !keepsEdit;
     m_needsReload = m_needsReload || changes || reloadMarkOf(path).read();

@@ -72,6 +72,7 @@ class Transfers(TransferTest):
         def respond(request):
             request.begin(200, Content_Type="application/json")
             if request.path.startswith("/export"):
+                request.wfile.write(b"{")
                 for _ in range(count):
                     request.wfile.write(block)
             else:
@@ -86,7 +87,7 @@ class Transfers(TransferTest):
 
     def test_a_large_pipe_needs_a_temporary_folder(self):
         self.assertEqual(self.shell("cat export.json | TMPDIR=/missing $nesoi import -").returncode, 0)
-        result = self.shell("TMPDIR=/missing $nesoi import <(head -c 20M /dev/zero)")
+        result = self.shell("TMPDIR=/missing $nesoi import <(echo {; head -c 20M /dev/zero)")
         self.assertEqual(result.returncode, 2)
         self.assertIn("TMPDIR", result.stderr)
 
