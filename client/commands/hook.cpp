@@ -12,6 +12,7 @@
 #include "net/outcome.h"
 #include "net/refusal.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -27,6 +28,7 @@ struct HookOptions {
     std::string url;
     std::string secretFile;
     bool reportsHeartbeats = false;
+    bool showsSecrets = false;
 
     [[nodiscard]] std::string path() const { return owner + "/web-hooks/" + name; }
 };
@@ -95,6 +97,20 @@ std::optional<Error> checkHookAdd(const CommonOptions &common, HookOptions &opti
     return problem ? problem : checkInput(common, options.secretFile, "--secret-file");
 }
 
+/// Returns a web-hook for --json. A masked URL gets another key, so that a node refuses the document if a script sends
+/// it back.
+ConfigValue withMaskedEndpoint(ConfigValue hook)
+{
+    const auto endpoint = std::ranges::find(hook.children, "endpoint", &ConfigValue::key);
+    if (endpoint == hook.children.end())
+        return hook;
+    if (std::string masked = maskSecretsInText(endpoint->text); masked != endpoint->text) {
+        endpoint->key = "masked_endpoint";
+        endpoint->text = std::move(masked);
+    }
+    return hook;
+}
+
 int addHook(CommonOptions &common, const HookOptions &options)
 {
     const Result<std::string, Error> url = options.url == "-" ? readHookLine("-") : options.url;
@@ -124,7 +140,8 @@ int addHook(CommonOptions &common, const HookOptions &options)
         return logError(options.path() + " exists already. To replace it, first run: nesoi hook delete " + arguments);
     if (response.status / 100 != 2)
         return reportRefusal(response, common.printsJson);
-    printBody(common.printsJson ? response.body : "created " + options.path() + '\n');
+    printBody(common.printsJson ? printIndented(withMaskedEndpoint(parseResponse(response.body)))
+                                : "created " + options.path() + '\n');
     logWarnings(response.warnings);
     // A service without hosts is an empty list, and never gets 404.
     if (namesApplication(options.owner)
@@ -134,9 +151,9 @@ int addHook(CommonOptions &common, const HookOptions &options)
 }
 
 /// Returns why an attempt has failed, and what the receiver has said.
-std::string describeFailedDelivery(const ConfigValue &attempt)
+std::string describeFailedDelivery(const ConfigValue &attempt, bool showsSecrets)
 {
-    std::string said = maskSecretsInText(attempt.at("response").text);
+    std::string said = showsSecrets ? attempt.at("response").text : maskSecretsInText(attempt.at("response").text);
     said.erase(said.find_last_not_of(" \r\n") + 1);
     return attempt.at("reason").text + (said.empty() ? "" : " Its response: " + shownPart(said));
 }
@@ -148,10 +165,14 @@ int runHookTest(CommonOptions &common, const HookOptions &options)
     if (!text)
         return requester.exitCode();
     const ConfigValue attempt = parseResponse(*text);
-    if (common.printsJson)
-        printBody(*text);
+    if (common.printsJson) {
+        ConfigValue shown = attempt;
+        if (const std::string &said = attempt.at("response").text; !said.empty() && !options.showsSecrets)
+            shown.set("response", jsonString(maskSecretsInText(said)));
+        printBody(printIndented(shown));
+    }
     if (attempt.at("outcome").text != "received")
-        return logError("The test has failed. " + describeFailedDelivery(attempt));
+        return logError("The test has failed. " + describeFailedDelivery(attempt, options.showsSecrets));
     if (!common.printsJson)
         printLines({"The receiver accepted the test with status " + attempt.at("status").text + '.'});
     return Success;
@@ -170,7 +191,7 @@ std::string stateOfHook(const ConfigValue &hook)
 }
 
 /// Returns why the last notification has not arrived. Only the list of deliveries has the details.
-std::string explainHookFailure(Requester &requester, Nodes &nodes, const ConfigValue &hook)
+std::string explainHookFailure(Requester &requester, Nodes &nodes, const ConfigValue &hook, bool showsSecrets)
 {
     const std::string &status = hook.at("last_status").text;
     if (status == "storage")
@@ -178,7 +199,7 @@ std::string explainHookFailure(Requester &requester, Nodes &nodes, const ConfigV
     const HttpResponse list = sendAndWait(requester.loop(), nodes, commandRequest("GET", hook.key + "/deliveries"));
     for (const ConfigValue &attempt : parseResponse(list.body).children) {
         if (!flagMember(attempt, "test") && attempt.find("reason") != nullptr)
-            return describeFailedDelivery(attempt);
+            return describeFailedDelivery(attempt, showsSecrets);
     }
     return "The last attempt ended with: " + status;
 }
@@ -216,15 +237,22 @@ int listHooks(CommonOptions &common, const HookOptions &options)
         progress.show("web-hook " + std::to_string(rows.size()) + " of " + std::to_string(hooks->children.size()));
         const std::string state = stateOfHook(hook);
         const bool hasFailed = state != "ok" && state != "unknown";
-        const std::string reason = hasFailed ? explainHookFailure(requester, common.nodes, hook) : "";
+        const std::string reason
+            = hasFailed ? explainHookFailure(requester, common.nodes, hook, options.showsSecrets) : "";
         const std::string &last = hook.at("last_delivery").text;
+        const std::string &url = hook.at("endpoint").text;
         rows.push_back({hook.key.substr(0, hook.key.rfind("/web-hooks/")), hook.at("name").text,
-                        maskSecretsInText(hook.at("endpoint").text), state, last.empty() ? "-" : shortTime(last),
-                        reason});
+                        options.showsSecrets ? url : maskSecretsInText(url), state,
+                        last.empty() ? "-" : shortTime(last), reason});
         if (hasFailed)
             hook.set("last_failure", jsonString(reason));
+        if (!options.showsSecrets)
+            hook = withMaskedEndpoint(std::move(hook));
     }
     progress.clear();
+    const auto isMasked = [](const ConfigValue &hook) { return hook.find("masked_endpoint") != nullptr; };
+    if (common.printsJson && std::ranges::any_of(hooks->children, isMasked))
+        log("Note: a URL with a secret is shown as `masked_endpoint`. To get its `endpoint`, add --show-secrets.");
     if (common.printsJson)
         printBody(printIndented(*hooks));
     else if (rows.size() > 1)
@@ -293,7 +321,7 @@ Command makeHookListCommand(CommonOptions &common)
     Command command;
     command.name = "hook list";
     command.summary = "Shows the web-hooks, and why one fails";
-    command.options = {hookOwnerArgument(*options)};
+    command.options = {hookOwnerArgument(*options), showSecretsOption(options->showsSecrets)};
     command.options.front().synopsis = "[PATH]";
     command.options.front().help = "An application or a service. Default: all";
     command.examples = {{"Show the web-hooks of an application", "nesoi hook list /app/shop"}};
@@ -312,7 +340,7 @@ Command makeHookTestCommand(CommonOptions &common)
     Command command;
     command.name = "hook test";
     command.summary = "Sends a test notification, and shows the result";
-    command.options = existingHookArguments(*options);
+    command.options = joinOptions({existingHookArguments(*options), {showSecretsOption(options->showsSecrets)}});
     command.examples = {{"Check a receiver", "nesoi hook test /app/shop mine"}};
     command.check = [options] { return checkHookPath(*options); };
     command.run = [options, &common] { return runHookTest(common, *options); };

@@ -46,6 +46,27 @@ class HookCommands(ChangeTest):
             self.expect(1, "hook", command, SHOP, "mine")
         self.assertIn("nesoi hook add", self.expect(0, "hook", "list").stderr)
 
+    def test_json_has_secrets_only_on_request_and_a_mask_cannot_be_stored(self):
+        self.receiver.status, self.receiver.text = 500, b"password=hunter2"
+        url = self.url.replace("//", "//me:hunter3@")
+        self.assertNotIn("hunter", self.expect(0, "hook", "add", SHOP, "mine", "-", "--json", text=url).stdout)
+        self.expect(0, "hook", "add", SHOP, "plain", self.url)
+        self.assertNotIn("hunter", self.expect(1, "hook", "test", HOOK, "--json").stdout)
+        self.assertIn("hunter2", self.expect(1, "hook", "test", HOOK, "--json", "--show-secrets").stdout)
+
+        result = self.expect(0, "hook", "list", "--json")
+        self.assertNotIn("hunter", result.stdout)
+        self.assertIn("--show-secrets", result.stderr)
+        hooks = json.loads(result.stdout)
+        self.assertEqual(hooks[f"{SHOP}/web-hooks/plain"]["endpoint"], self.url)
+        self.assertIn("me:***@", hooks[HOOK]["masked_endpoint"])
+        self.assertIn("endpoint", self.expect(1, "put", HOOK, text=json.dumps(hooks[HOOK])).stderr)
+
+        self.assertIn(url, self.expect(0, "hook", "list", "--show-secrets").stdout)
+        hooks = json.loads(self.expect(0, "hook", "list", "--json", "--show-secrets").stdout)
+        self.expect(0, "put", HOOK, text=json.dumps(hooks[HOOK]))
+        self.assertEqual(self.node.get(HOOK)["endpoint"], url)
+
     def test_the_list_and_a_test_say_why_a_hook_fails(self):
         self.receiver.status, self.receiver.text = 500, b"no\x1b table, password=hunter2\n"
         self.expect(0, "hook", "add", SHOP, "mine", self.url.replace("//", "//me:hunter3@"))
