@@ -134,7 +134,7 @@ def load(server: Server, requests: Sequence[Request]) -> None:
         for start in range(0, len(requests), len(connections)):
             busy = list(zip(connections, requests[start:start + len(connections)]))
             for connection, request in busy:
-                connection.sendall(request.to_bytes(server.host))
+                connection.sendall(request.to_bytes(server.host, server.fields))
             for connection, request in busy:
                 answer = _read_answer(connection)
                 if not re.match(rb"HTTP/1\.1 2\d\d ", answer):

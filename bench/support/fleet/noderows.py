@@ -7,6 +7,7 @@ import socket
 import struct
 import time
 from collections.abc import Callable
+from contextlib import ExitStack
 from datetime import datetime
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from itertools import count as count_from
@@ -57,8 +58,8 @@ def lookups(trial: Trial, build: Build) -> Figures:
     for fleet in fleets.values():
         cluster.import_resources(_hosts(fleet, ttl=3600))
     figures: Figures = {}
-    for kind, prepare in (("DNS", _dns_query), ("304", _conditional_read)):
-        asks = {name: prepare(trial, cluster, name) for name in fleets}
+    for kind, prepare in (("DNS", dns_query), ("304", _conditional_read)):
+        asks = {name: prepare(trial.stack, cluster, name) for name in fleets}
         turns = [{name: _cost(cluster, ask) for name, ask in asks.items()} for _ in range(3)]
         figures |= {f"{kind} µs, {name}": sorted(turn[name] for turn in turns)[1] * 1e6 for name in fleets}
         figures[f"{kind} ratio"] = figures[f"{kind} µs, large"] / figures[f"{kind} µs, small"]
@@ -79,8 +80,8 @@ def _cost(cluster: Cluster, ask: Callable[[], None]) -> float:
     return (cluster.nodes[0].cpu_seconds() - cpu) / requests
 
 
-def _dns_query(trial: Trial, cluster: Cluster, service: str) -> Callable[[], None]:
-    client = trial.stack.enter_context(socket.socket(type=socket.SOCK_DGRAM))
+def dns_query(stack: ExitStack, cluster: Cluster, service: str) -> Callable[[], None]:
+    client = stack.enter_context(socket.socket(type=socket.SOCK_DGRAM))
     client.settimeout(5)
     client.connect(("127.0.0.1", cluster.dns_port))
     name = b"".join(b"%c%s" % (len(label), label) for label in f"{service}.srv.nesoi.internal.".encode().split(b"."))
@@ -94,10 +95,10 @@ def _dns_query(trial: Trial, cluster: Cluster, service: str) -> Callable[[], Non
     return ask
 
 
-def _conditional_read(trial: Trial, cluster: Cluster, service: str) -> Callable[[], None]:
+def _conditional_read(stack: ExitStack, cluster: Cluster, service: str) -> Callable[[], None]:
     node = cluster.nodes[0]
     connection = node.connect(timeout=5)
-    trial.stack.callback(connection.close)
+    stack.callback(connection.close)
     headers = dict(node.fields)
 
     def read() -> int:

@@ -127,9 +127,9 @@ class Watches(Load):
 
 
 def catalog_entry(fleet: Fleet, number: int, port: int) -> dict[str, object]:
-    name = fleet.path(number).rpartition("/")[2]
+    _, _, service, name = fleet.path(number).split("/")
     return {"Node": f"machine-{number // 100}", "SkipNodeUpdate": True, "Address": "127.0.0.1",
-            "Service": {"ID": name, "Service": fleet.service, "Address": address_of(number), "Port": port}}
+            "Service": {"ID": name, "Service": service, "Address": address_of(number), "Port": port}}
 
 
 def fill_catalog(server: Server, fleet: Fleet) -> None:
