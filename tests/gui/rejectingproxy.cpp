@@ -45,6 +45,9 @@ QByteArray RejectingProxy::editResponse(QByteArray bytes) const
 {
     if (!m_addedHeader.isEmpty() && bytes.startsWith("HTTP/1.1 200"))
         bytes.insert(bytes.indexOf("\r\n"), QByteArray("\r\n" + m_addedHeader));
+    if (const qsizetype at = bytes.indexOf("\r\nCache-Control:");
+        at >= 0 && !m_withoutCacheControl.isEmpty() && bytes.startsWith(m_withoutCacheControl))
+        bytes.remove(at, bytes.indexOf("\r\n", at + 1) - at);
     static const QRegularExpression version(QStringLiteral(R"((?<="version": ")\d\.\d\.)"));
     return m_reportsOldRelease ? QString::fromLatin1(bytes).replace(version, QStringLiteral("0.1.")).toLatin1() : bytes;
 }

@@ -32,6 +32,8 @@ public:
     void reportOldRelease() { m_reportsOldRelease = true; }
     /// Adds a header, such as "Name: value", to each response with the status 200. Empty: none.
     void setAddedHeader(const QByteArray &header) { m_addedHeader = header; }
+    /// Removes Cache-Control from the node's responses that have this beginning, such as "HTTP/1.1 204".
+    void removeCacheControl(const QByteArray &beginning) { m_withoutCacheControl = beginning; }
     void setRejected(const QByteArrayList &rejected) { m_rejected = rejected; }
     /// Responds with a sign-in page, instead of imitating a node.
     void showPage() { m_showsPage = true; }
@@ -52,6 +54,7 @@ private:
     bool m_showsPage = false;
     std::function<void()> m_inBetween;
     QByteArray m_addedHeader;
+    QByteArray m_withoutCacheControl;
     QByteArrayList m_requests;
     QTcpServer m_server;
 };

@@ -126,6 +126,8 @@ class OutcomesTest : public QObject
 private Q_SLOTS:
     void foreignResponseIsNoSuccess_data();
     void foreignResponseIsNoSuccess();
+    void notFoundPageOfAProxyCountsIfANodeIsBehindIt();
+    void emptyResponseCountsIfAProxyAlwaysRemovesItsMark();
     void storedPageIsNotForeign();
     void foreignResponseLeadsToTheNextNodeOnce();
     void repeatedWriteSucceedsOnce_data();
@@ -157,7 +159,7 @@ void OutcomesTest::foreignResponseIsNoSuccess()
     QFETCH(QByteArray, status);
     Fixture f;
     QVERIFY(f.begin(status));
-    f.proxy->setRejected({"DELETE", "GET /export"});
+    f.proxy->setRejected({"DELETE", "GET /export", "GET /livez"});
     f.proxy->showPage();
     const auto exported = responseTo(f.client, f.client.state().node, {.path = "/export"});
     QVERIFY(exported && exported->error && exported->status == 0 && exported->body.isEmpty());
@@ -167,6 +169,38 @@ void OutcomesTest::foreignResponseIsNoSuccess()
     QVERIFY2(review.text().contains(u"is not from a Nesoi node"), qPrintable(review.text()));
     review.cancel();
     QCOMPARE(f.banners->count(), 0);
+}
+
+void OutcomesTest::notFoundPageOfAProxyCountsIfANodeIsBehindIt()
+{
+    Fixture f;
+    QVERIFY(f.begin("404 Not Found"));
+    f.proxy->setRejected({"GET /app/new", "DELETE"});
+    f.proxy->showPage();
+    const NodeAddress proxy = localAddress(f.proxy->port());
+    const auto read = responseTo(f.client, proxy, {.path = "/app/new"});
+    QVERIFY(read && !read->error && read->status == 404 && read->body.isEmpty());
+    const auto deleted = responseTo(f.client, proxy, {.method = ApiRequest::Method::Delete, .path = "/app/shop"});
+    QVERIFY(deleted && deleted->error && deleted->error->kind == NetworkError::Kind::Foreign);
+
+    QVERIFY(f.open(planToWrite("/app/new", applicationBody("new"))).send());
+    QCOMPARE(f.rest().get("/app/new").status, 200);
+}
+
+void OutcomesTest::emptyResponseCountsIfAProxyAlwaysRemovesItsMark()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    QCOMPARE(f.rest().put("/app/mail", applicationBody("mail")).status, 201);
+    const auto remove = [&f](const QByteArray &path) {
+        return responseTo(f.client, localAddress(f.proxy->port()), {.method = ApiRequest::Method::Delete, .path = path})
+            .value_or(ApiResponse());
+    };
+    f.proxy->removeCacheControl("HTTP/1.1");
+    QCOMPARE(remove("/app/shop").status, 204);
+    f.proxy->removeCacheControl("HTTP/1.1 204");
+    const ApiResponse doubtful = remove("/app/mail");
+    QVERIFY(doubtful.error && doubtful.error->foreignStatus == 204);
 }
 
 void OutcomesTest::storedPageIsNotForeign()

@@ -134,6 +134,8 @@ RequestHandle HttpClient::send(const NodeAddress &node, const ApiRequest &reques
         networkRequest.setHeader(QNetworkRequest::ContentTypeHeader, u"application/json"_s);
     auto *pending = new PendingRequest(node, context, std::move(callback), this);
     pending->setReply(start(m_network, networkRequest, request), limits);
+    pending->setProbe(
+        [this, node] { return m_network.get(networkRequestTo(node, ApiRequest{.path = "/livez"}.url(node))); });
     return RequestHandle(pending);
 }
 
@@ -265,19 +267,47 @@ void PendingRequest::readInput()
 void PendingRequest::finished()
 {
     m_body += m_reply->readAll();
-    ApiResponse response;
-    response.status = m_reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
+    const int status = m_reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
     // An incomplete response also has a status, but counts as an error. An error response (4xx, 5xx) is complete.
     const bool isCut = m_reply->error() != QNetworkReply::NoError
         && m_reply->error() < QNetworkReply::ContentAccessDenied; // Errors from here on represent HTTP status codes.
-    if (response.status == 0 || isCut) {
+    if (m_unconfirmed) {
+        finishProbe(status == 200 && !isCut && isReplyOfNode(*m_reply, status, m_body));
+    } else if (status == 0 || isCut) {
         finish({.error = networkErrorOf(*m_reply, m_node)});
-        return;
+    } else if (!m_needsNode || isReplyOfNode(*m_reply, status, m_body)) {
+        finish(takeResponse(status));
+    } else if (mayHaveLostMarks(status)) {
+        m_body.clear();
+        m_unconfirmed = takeResponse(status);
+        dropReply(m_reply, *this);
+        delete findChild<QTimer *>(QString(), Qt::FindDirectChildrenOnly);
+        setReply(m_sendProbe(), {});
+    } else {
+        finish({.error = foreignResponseError(m_node, status)});
     }
-    if (m_needsNode && !isReplyOfNode(*m_reply, response.status, m_body)) {
-        finish({.error = foreignResponseError(m_node, response.status)});
-        return;
-    }
+}
+
+/// Some proxies replace each 404 with a page of their own. Others remove Cache-Control, the only mark of a 204.
+bool PendingRequest::mayHaveLostMarks(int status) const
+{
+    const bool isRead = m_reply->operation() == QNetworkAccessManager::GetOperation
+        || m_reply->operation() == QNetworkAccessManager::HeadOperation;
+    return m_sendProbe && (status == 204 || (status == 404 && isRead));
+}
+
+/// A 404 counts if a node is behind the proxy. A 204 also needs a proxy that removes the header from all responses.
+void PendingRequest::finishProbe(bool isNode)
+{
+    ApiResponse response = *std::exchange(m_unconfirmed, std::nullopt);
+    if (!isNode || (response.status == 204 && m_reply->hasRawHeader("Cache-Control")))
+        response = {.error = foreignResponseError(m_node, response.status)};
+    finish(std::move(response));
+}
+
+ApiResponse PendingRequest::takeResponse(int status)
+{
+    ApiResponse response{.status = status};
     if (m_reply->rawHeader("Nesoi-Cut-Off") == "true")
         response.risk = WriteRisk::CutOff;
     else if (m_reply->rawHeader("Nesoi-Decided-By") == "node")
@@ -289,10 +319,10 @@ void PendingRequest::finished()
     response.lacksHistory = m_reply->rawHeader("Nesoi-History") == "incomplete";
     response.didWait = m_reply->hasRawHeader("Preference-Applied");
     response.hasNext = m_reply->rawHeader("Link").contains("rel=\"next\"");
-    response.body = std::move(m_body);
+    response.body = std::exchange(m_body, {});
     if (response.status >= 400)
         response.problem = parseProblem(response.body);
-    finish(std::move(response));
+    return response;
 }
 
 void PendingRequest::finish(ApiResponse response)

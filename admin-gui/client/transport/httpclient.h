@@ -12,6 +12,7 @@
 
 #include <chrono>
 #include <functional>
+#include <optional>
 
 namespace nesoi
 {
@@ -48,6 +49,7 @@ struct RequestLimits {
 
 /// Sends requests to nodes over HTTP/1.1, without proxies, redirects, cookies or a cache. Each request has a timeout
 /// and a maximum response size. A response that is not from a node becomes a NetworkError, without its status and body.
+/// If a proxy may only have removed the marks of a node, a further request for /livez decides.
 ///
 /// context: never null. The event loop calls the callback exactly once, never from within send(). It is not called if
 /// the request was cancelled or its context was destroyed.
@@ -95,6 +97,8 @@ public:
 
     void acceptAnyServer() { m_needsNode = false; } ///< For a request that is not meant for a node.
     void setReply(QNetworkReply *reply, const RequestLimits &limits);
+    /// The function sends GET /livez to the same node.
+    void setProbe(std::function<QNetworkReply *()> sendProbe) { m_sendProbe = std::move(sendProbe); }
     void finish(ApiResponse response); ///< Calls the callback and deletes this object.
     void cancel(); ///< Deletes this object without calling the callback.
     [[nodiscard]] bool isPending() const { return bool(m_callback); }
@@ -102,11 +106,16 @@ public:
 private:
     void readInput();
     void finished();
+    [[nodiscard]] ApiResponse takeResponse(int status);
+    [[nodiscard]] bool mayHaveLostMarks(int status) const;
+    void finishProbe(bool isNode);
 
     const NodeAddress m_node;
     const QPointer<const QObject> m_context;
     HttpClient::Callback m_callback;
     QPointer<QNetworkReply> m_reply;
+    std::function<QNetworkReply *()> m_sendProbe;
+    std::optional<ApiResponse> m_unconfirmed; ///< Set while m_reply is the probe.
     QByteArray m_body;
     qsizetype m_maxBytes = 0;
     bool m_needsNode = true;
