@@ -104,6 +104,7 @@ private Q_SLOTS:
     void waitingForAnApplicationBlamesNoChange();
     void badgesCountProblems();
     void entriesOpenTheirPlaces();
+    void statusUpdateDuringAClickDoesNotLoseIt();
     void longListKeepsItsPlace();
     void unknownStatusIsNeverWell();
     void laterReleasesSpeakForThemselves();
@@ -440,6 +441,28 @@ void OverviewPageTest::entriesOpenTheirPlaces()
     QCOMPARE(place("token-expiring", "/tokens/ci"), (Place{pageId::tokens, u"/tokens/ci"_s}));
     QCOMPARE(place("node-dead", "/cluster/members/00000000000000aa"), placeOfMember("00000000000000aa"));
     QCOMPARE(place("no-leader", "/cluster"), Place{pageId::members});
+}
+
+void OverviewPageTest::statusUpdateDuringAClickDoesNotLoseIt()
+{
+    const ClusterClient client;
+    StatusList list(client);
+    const AttentionProblem shop{{.type = StatusType::ServiceDown, .path = "/srv/shop"}};
+    const AttentionProblem mail{{.type = StatusType::ServiceDown, .path = "/srv/mail"}};
+    QByteArrayList chosen;
+    connect(&list, &StatusList::chosen, this, [&chosen](const AttentionEntry &entry) { chosen << entry.path; });
+    list.setEntries({shop});
+    list.show();
+    const auto clickDuring = [&list](const QList<AttentionProblem> &update) {
+        const QPoint place = list.visualRect(list.model()->index(0, 0)).center();
+        QTest::mousePress(list.viewport(), Qt::LeftButton, {}, place);
+        list.setEntries(update);
+        QTest::mouseRelease(list.viewport(), Qt::LeftButton, {}, place);
+    };
+    clickDuring({shop, mail});
+    QCOMPARE(chosen, QByteArrayList{"/srv/shop"});
+    clickDuring({mail}); // The user has not aimed at this one.
+    QCOMPARE(chosen, QByteArrayList{"/srv/shop"});
 }
 
 void OverviewPageTest::longListKeepsItsPlace()

@@ -34,6 +34,11 @@ QString problemAdvice(const AttentionProblem &problem)
     return problem.causeIndex < 0 ? cause.nextStep : QString(cause.summary + u' ' + cause.nextStep);
 }
 
+bool isSameProblem(const AttentionEntry &one, const AttentionEntry &other)
+{
+    return one.path == other.path && one.type == other.type;
+}
+
 /// Returns a start time that stays true. That of a web-hook or a node begins again when the observing node restarts.
 QString problemStartText(const AttentionEntry &entry, const QString &time)
 {
@@ -50,11 +55,25 @@ class StatusListModel : public QAbstractListModel
 public:
     using QAbstractListModel::QAbstractListModel;
 
+    /// Keeps the first rows for as long as they have the same problems. A view drops a click if its row is removed
+    /// while the button is down.
     void setEntries(const QList<AttentionProblem> &entries)
     {
-        beginResetModel();
+        const auto firstOther = std::ranges::mismatch(entries, m_entries, isSameProblem).in1;
+        const int kept = static_cast<int>(firstOther - entries.begin());
+        if (kept < m_entries.size()) {
+            beginRemoveRows({}, kept, static_cast<int>(m_entries.size()) - 1);
+            m_entries.resize(kept);
+            endRemoveRows();
+        }
+        const bool hasMore = kept < entries.size();
+        if (hasMore)
+            beginInsertRows({}, kept, static_cast<int>(entries.size()) - 1);
         m_entries = entries;
-        endResetModel();
+        if (hasMore)
+            endInsertRows();
+        if (kept > 0)
+            Q_EMIT dataChanged(index(0), index(kept - 1));
     }
     [[nodiscard]] const QList<AttentionProblem> &entries() const { return m_entries; }
 
@@ -196,14 +215,13 @@ void StatusList::setEntries(const QList<AttentionProblem> &entries)
 {
     const qsizetype before = std::max(currentIndex().row(), 0);
     const AttentionProblem current = m_model->entries().value(before);
-    const auto found = std::ranges::find_if(entries, [&current](const AttentionEntry &entry) {
-        return entry.path == current.path && entry.type == current.type;
-    });
+    const auto found = std::ranges::find_if(
+        entries, [&current](const AttentionEntry &entry) { return isSameProblem(entry, current); });
     // Until the user moves on, the first entry stays the current one.
     const bool follows = before > 0 && found != entries.end();
     const qsizetype row = follows ? found - entries.begin() : std::min(before, entries.size() - 1);
-    m_model->setEntries(entries);
     setAutoScroll(false);
+    m_model->setEntries(entries);
     setCurrentIndex(m_model->index(static_cast<int>(row)));
     setAutoScroll(true);
     updateGeometry();
