@@ -326,8 +326,12 @@ void TasksTest::undoTheCauseOfAnOutage()
     QCOMPARE(problems.entries().size(), 1);
     fixture.picture(u"task-outage-overview"_s);
     User onCall(window);
+    const AttentionEntry cause = problems.entries().first().cause();
+    QVERIFY2(cause.details.contains(u"changed_at"),
+             qPrintable(cause.summary + QString::fromUtf8(rest.get("/status").body)));
     onCall.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
-    QVERIFY(onCall.click(u"undoChanges"_s) && PlanReview(window).canSend());
+    QVERIFY(onCall.click(u"undoChanges"_s));
+    QVERIFY(PlanReview(window).canSend());
     QVERIFY(PlanReview(window).text().contains(u"Unhealthy instances get this change"));
     QVERIFY(!PlanReview(window).text().contains(u"No running instance has the name"));
     takePictureOfDialog(u"task-outage-protected"_s);
