@@ -6,6 +6,9 @@
 #include "common/values/secretreferences.h"
 #include "resource/canonicaljson.h"
 
+#include <QVarLengthArray>
+
+#include <algorithm>
 #include <string>
 #include <string_view>
 
@@ -15,7 +18,12 @@ namespace nesoi
 namespace
 {
 
-using MentionedNames = std::set<std::string_view>;
+using MentionedNames = QVarLengthArray<std::string_view, 16>; ///< In order, each once.
+
+size_t hashOfMention(ResourceKind kind, std::string_view name)
+{
+    return std::hash<std::string_view>()(name) + size_t(kind);
+}
 
 /// Returns the rest of each key that follows the opening in a canonical text, or only the empty name for too many.
 MentionedNames findKeysAfter(std::string_view opening, std::string_view text)
@@ -25,9 +33,12 @@ MentionedNames findKeysAfter(std::string_view opening, std::string_view text)
         text.remove_prefix(at + opening.size());
         const std::string_view name = text.substr(0, text.find('"'));
         text.remove_prefix(name.size());
-        if (!name.empty() && text.starts_with("\": "))
-            names.insert(name);
-        if (names.size() > MentionIndex::maxMentions)
+        if (name.empty() || !text.starts_with("\": "))
+            continue;
+        const auto *place = std::lower_bound(names.cbegin(), names.cend(), name);
+        if (place == names.cend() || *place != name)
+            names.insert(place, name);
+        if (size_t(names.size()) > MentionIndex::maxMentions)
             return {std::string_view()};
     }
     return names;
@@ -68,27 +79,24 @@ MentionedNames findMentions(const Record *record)
 
 void MentionIndex::replace(const Record *before, const Record *after)
 {
-    const MentionedNames oldNames = findMentions(before);
-    const MentionedNames newNames = findMentions(after);
-    if (oldNames == newNames)
-        return;
-    const ResourcePath path = (after ? after : before)->path();
-    for (const std::string_view name : oldNames) {
-        const auto entry = m_paths.find({path.kind(), toByteArray(name)});
-        entry->second.erase(path);
-        if (entry->second.empty())
-            m_paths.erase(entry);
-    }
-    for (const std::string_view name : newNames)
-        m_paths[{path.kind(), toByteArray(name)}].insert(path);
+    MentionedNames names = findMentions(before);
+    for (const std::string_view name : names)
+        m_mentions.erase(Mention{hashOfMention(before->pathKind(), name), before});
+    if (!before || !after || before->body() != after->body()) // A heartbeat repeats the text.
+        names = findMentions(after);
+    for (const std::string_view name : names)
+        m_mentions.insert({hashOfMention(after->pathKind(), name), after});
 }
 
 std::vector<ResourcePath> MentionIndex::find(ResourceKind kind, const ResourcePath &mentioned) const
 {
     std::vector<ResourcePath> paths;
-    for (const QByteArray &name : {mentioned.name().toByteArray(), QByteArray()}) {
-        if (const auto entry = m_paths.find({kind, name}); entry != m_paths.end())
-            paths.insert(paths.end(), entry->second.begin(), entry->second.end());
+    for (const size_t name : {hashOfMention(kind, asStd(mentioned.name())), hashOfMention(kind, {})}) {
+        auto mention = m_mentions.partitionPoint([name](const Mention &one) { return one.name < name; });
+        for (; mention != m_mentions.end() && mention->name == name; ++mention) {
+            if (mention->record->pathKind() == kind)
+                paths.push_back(mention->record->path());
+        }
     }
     return paths;
 }

@@ -3,12 +3,10 @@
 
 #pragma once
 
+#include "store/chunkedset.h"
 #include "store/record.h"
 
-#include <QByteArray>
-
-#include <map>
-#include <set>
+#include <compare>
 #include <vector>
 
 namespace nesoi
@@ -18,6 +16,9 @@ namespace nesoi
 /// paths they have as keys. Applications, rollouts and proposals mention the secrets that they pin.
 ///
 /// Each write comes here, so the index parses no document. It may therefore find too many records, but never too few.
+///
+/// Memory: 20 bytes for each mention, and so at most 5 KiB for a record.
+///
 /// Not thread-safe.
 class MentionIndex
 {
@@ -25,15 +26,25 @@ public:
     /// A record with more mentions is found by each search instead. This limits the memory for one record.
     static constexpr size_t maxMentions = 256;
 
-    /// Takes a record in place of another one with the same path. Either may be null, or of any kind.
+    /// Takes a record in place of another one with the same path. Either may be null, or of any kind. The index
+    /// points to a record until it is replaced, but does not keep it alive.
     void replace(const Record *before, const Record *after);
 
     /// Returns the paths of the records of one kind, each once.
     [[nodiscard]] std::vector<ResourcePath> find(ResourceKind kind, const ResourcePath &mentioned) const;
 
 private:
-    /// By the kind of the records and the name that they mention. The empty name stands for all. No set is empty.
-    std::map<std::pair<ResourceKind, QByteArray>, std::set<ResourcePath>> m_paths;
+    struct Mention {
+        size_t name; ///< A hash of the name and of the record's kind. The empty name stands for all.
+        const Record *record;
+
+        auto operator<=>(const Mention &other) const
+        {
+            return name != other.name ? name <=> other.name : std::compare_three_way()(record, other.record);
+        }
+    };
+
+    ChunkedSet<Mention> m_mentions;
 };
 
 } // namespace nesoi

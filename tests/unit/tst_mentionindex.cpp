@@ -67,6 +67,20 @@ private Q_SLOTS:
         QCOMPARE(hostsOf(node, "mail"), "");
     }
 
+    void manyHostsAreFoundAfterTheirRecordsWereReplaced()
+    {
+        Node node;
+        const auto putAll = [&node](int step, const QByteArrayList &applications) {
+            for (int i = 0; i < 600; i += step)
+                putHost(node, "/srv/a/" + QByteArray::number(i), applications);
+        };
+        putAll(1, {"shop", "mail"});
+        putAll(1, {"shop", "mail"});
+        putAll(3, {"mail"});
+        QCOMPARE(hostsOf(node, "shop").count("/srv/"), 400);
+        QCOMPARE(hostsOf(node, "mail").count("/srv/"), 600);
+    }
+
     void aHostWithTooManyApplicationsIsFoundByEachSearch()
     {
         Node node;
