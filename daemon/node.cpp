@@ -420,6 +420,7 @@ struct BackgroundParts {
                   .hooks = hooks,
                   .rollouts = rollouts,
                   .security = keys.security,
+                  .measureMemory = [&data] { return data.memory.measure(); },
                   .isOpenToOthers = isOpenToOthers(options, data)})
     {
         const GossipService *gossip = &cluster.gossip;

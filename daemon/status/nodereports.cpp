@@ -187,11 +187,14 @@ void NodeReports::combine(const ClusterView &view, const Own &own)
     for (const auto &[one, other] : broken)
         links.append(QJsonArray{printReportedId(one), printReportedId(other)});
     m_combinedAt = monotonicMilliseconds();
-    setCombined(printReportText({{u"entries"_s, entries},
-                                 {u"nodes"_s, nodes},
-                                 {u"silent"_s, silent},
-                                 {u"links"_s, links},
-                                 {u"overwritten"_s, printReportedEntries(own.lostChanges)}}));
+    QJsonObject combined{{u"entries"_s, entries},
+                         {u"nodes"_s, nodes},
+                         {u"silent"_s, silent},
+                         {u"links"_s, links},
+                         {u"overwritten"_s, printReportedEntries(own.lostChanges)}};
+    if (own.isCutShort)
+        combined[u"cut_short"] = true;
+    setCombined(printReportText(combined));
 }
 
 void NodeReports::setCombined(const QByteArray &text)
@@ -200,6 +203,7 @@ void NodeReports::setCombined(const QByteArray &text)
         return;
     const QJsonObject combined = QJsonDocument::fromJson(text).object();
     m_reportingNodes = combined[u"nodes"].toInteger();
+    m_isCutShort = combined[u"cut_short"].toBool();
     addReportedEntries(combined[u"entries"], m_changed.emplace());
     m_lostChanges.clear();
     addReportedEntries(combined[u"overwritten"], m_lostChanges);

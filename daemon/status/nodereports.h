@@ -36,6 +36,7 @@ public:
         /// They may not fit into one report. So a node sends only some of those that the leader still lacks.
         std::vector<StatusEntry> lostChanges;
         std::vector<NodeId> unreached; ///< LinkWatch::unreached()
+        bool isCutShort = false; ///< There are too many entries. Only the leader has any that could be left out.
     };
 
     /// Reports to the leader if that is due. On the leader, it combines the reports.
@@ -46,6 +47,8 @@ public:
 
     /// Returns whether there is a recent report of each live node.
     [[nodiscard]] bool isComplete(const ClusterView &view) const;
+
+    [[nodiscard]] bool isCutShort() const { return m_isCutShort; } ///< Own::isCutShort of the leader
 
     /// Returns the addresses of some live nodes whose reports are missing.
     [[nodiscard]] QStringList silentAddresses(const ClusterView &view) const;
@@ -74,6 +77,7 @@ private:
     MonotonicMs m_combinedAt = 0;
     bool m_isInFlight = false;
     qint64 m_reportingNodes = 0;
+    bool m_isCutShort = false;
     std::optional<std::vector<StatusEntry>> m_changed;
     std::vector<NodeId> m_silent;
     NodePairs m_brokenLinks;

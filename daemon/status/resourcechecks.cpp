@@ -32,6 +32,7 @@ namespace
 {
 
 constexpr int startsUntilTurnsAreStuck = 5; ///< Enough for two canaries that fail slowly.
+constexpr qsizetype maxWaitingSubjects = 4096; ///< Until there are more, all changes of a subject share one check.
 constexpr qint64 recentForUs = qint64(24) * 3600 * 1'000'000;
 
 QJsonObject detailsOfFailure(const RolloutHost &failure)
@@ -44,69 +45,115 @@ ResourcePath hostAt(const QByteArray &path)
     return ResourcePath::restore(ResourceKind::Host, path);
 }
 
+StatusBudget::Owner ownerOfSchedule(const ResourcePath &subject)
+{
+    return StatusBudget::ownerOf(subject.kind() == ResourceKind::Service ? subject : subject.collection());
+}
+
+qint64 sizeOfSchedule(const ResourcePath &subject)
+{
+    return 200 + subject.text().size();
+}
+
 /// Returns whether a service has a live instance that runs this version or a later one, and is past its trial.
 bool hasPassedIn(const QByteArray &service, qint64 version, const InstanceIndex::Groups &groups)
 {
-    const QByteArray prefix = service + '/';
     return std::ranges::any_of(groups, [&](const auto &group) {
         const auto &[versions, hosts] = group;
         const bool isOnTrial = versions.turnState == TurnState::Trying || versions.turnState == TurnState::Retrying;
-        const auto host = hosts.lower_bound(prefix);
-        return versions.used >= version && versions.used != versions.refused && !isOnTrial && host != hosts.end()
-            && host->startsWith(prefix);
+        return versions.used >= version && versions.used != versions.refused && !isOnTrial && hosts.hasHostIn(service);
     });
 }
 
 } // namespace
 
 ResourceChecks::ResourceChecks(const Store &store, const Liveness &liveness, const ServiceIndex &services,
-                               StatusBoard &board)
+                               StatusBoard &board, StatusBudget &budget)
     : m_store(store)
     , m_liveness(liveness)
     , m_board(board)
-    , m_services(store, liveness, services, board, m_troubles, m_suspects,
+    , m_budget(budget)
+    , m_services(store, liveness, services, board, budget, m_troubles, m_suspects,
                  std::bind_front(&ResourceChecks::hasCome, this))
 {
 }
 
 void ResourceChecks::load(qint64 now)
 {
-    update(m_store.liveRecords(ResourceKind::Health), now);
-    for (const RecordPointer &host : m_store.liveRecords(ResourceKind::Host))
-        m_troubles.noteNewHost(*host);
-    for (const ResourceKind kind : {ResourceKind::Rollout, ResourceKind::Proposal, ResourceKind::Application,
-                                    ResourceKind::Host, ResourceKind::Token})
-        update(m_store.liveRecords(kind), now);
-    update(m_store.tombstones(), now);
+    m_now = now;
+    for (const ResourceKind kind : kindsForStatus) {
+        noteAll(m_store.liveRecords(kind));
+        if (kind != ResourceKind::Health)
+            continue;
+        for (const RecordPointer &host : m_store.liveRecords(ResourceKind::Host))
+            m_troubles.noteNewHost(*host);
+    }
+    noteAll(m_store.tombstones());
 }
 
-void ResourceChecks::update(std::span<const RecordPointer> changed, qint64 now)
+void ResourceChecks::update(std::vector<RecordPointer> changed, qint64 now)
 {
     m_now = now;
     m_board.replace("restore", checkRestoreWarning(), now); // The changes lack records of unknown kinds.
-    QSet<ResourcePath> subjects = m_services.noteRecovery(now);
-    for (const RecordPointer &record : changed) {
+    // The index cannot say which applications a host has named if it was left out.
+    const bool mayMissApplications = isIncomplete() && !changed.empty();
+    noteAll(std::move(changed));
+    if (mayMissApplications)
+        m_board.touchAllInstances();
+    m_secondPass.proceed(std::bind_front(&ResourceChecks::noteAgain, this));
+}
+
+void ResourceChecks::noteAll(std::vector<RecordPointer> changed)
+{
+    QSet<ResourcePath> subjects = m_services.noteRecovery(m_now);
+    for (RecordPointer &record : changed) {
         m_services.note(*record, m_instances);
         if (record->pathKind() == ResourceKind::Host && !record->isRefresh() && record->replaces == HybridTime())
             m_troubles.noteNewHost(*record);
         note(record->path(), subjects);
+        record.reset(); // The store may have replaced it by now.
+        if (subjects.size() >= maxWaitingSubjects)
+            checkAll(subjects);
     }
-    for (auto due = m_schedule.begin(); due != m_schedule.end() && due->first <= now; ++due)
+    for (auto due = m_schedule.begin(); due != m_schedule.end() && due->first <= m_now; ++due)
         subjects.insert(due->second);
+    checkAll(subjects);
+}
 
+/// Unlike noteAll(), this takes no record for a change.
+void ResourceChecks::noteAgain(std::vector<RecordPointer> records)
+{
+    QSet<ResourcePath> subjects = m_services.incompleteServices();
+    for (RecordPointer &record : records) {
+        const ResourcePath path = record->path();
+        m_services.noteAgain(*record, m_instances);
+        record.reset();
+        if (path.kind() == ResourceKind::Application) {
+            subjects.insert(path);
+            notePins(path);
+        } else {
+            note(path, subjects);
+        }
+        if (subjects.size() >= maxWaitingSubjects)
+            checkAll(subjects);
+    }
+    checkAll(subjects);
+}
+
+/// Empties the set.
+void ResourceChecks::checkAll(QSet<ResourcePath> &subjects)
+{
     for (const ResourcePath &subject : std::as_const(subjects)) {
         check(subject);
         m_board.touchInstances(subject);
     }
-    for (const RecordPointer &record : changed) {
-        if (record->pathKind() == ResourceKind::Application)
-            m_board.touchInstancesOfServices(record->path());
-    }
+    subjects.clear();
 }
 
 void ResourceChecks::check(const ResourcePath &subject)
 {
-    m_schedule.erase({m_nextChecks.take(subject), subject});
+    if (m_schedule.erase({m_nextChecks.take(subject), subject}) > 0)
+        m_budget.giveBack(ownerOfSchedule(subject), sizeOfSchedule(subject));
     if (subject.kind() == ResourceKind::Service) {
         m_board.replace(subject.text(), m_services.check(subject, m_now), m_now);
     } else if (subject.kind() == ResourceKind::Application) {
@@ -125,6 +172,8 @@ bool ResourceChecks::hasCome(qint64 moment, const ResourcePath &subject)
 {
     if (moment <= m_now)
         return true;
+    if (!m_nextChecks.contains(subject) && !m_budget.take(ownerOfSchedule(subject), sizeOfSchedule(subject)))
+        return false;
     if (qint64 &next = m_nextChecks[subject]; next == 0 || moment < next) {
         m_schedule.erase({std::exchange(next, moment), subject});
         m_schedule.emplace(moment, subject);
@@ -158,7 +207,8 @@ void ResourceChecks::note(const ResourcePath &path, QSet<ResourcePath> &subjects
         for (const QByteArray &service : m_instances.servicesOf(path, m_services.inTrouble()))
             subjects.insert(ResourcePath::restore(ResourceKind::Service, service));
         m_suspects.noteChange(path);
-        notePatches(path);
+        m_filePatches.erase(path);
+        m_board.touchInstancesOfServices(path);
         return notePins(path);
     default:
         return;
@@ -167,15 +217,31 @@ void ResourceChecks::note(const ResourcePath &path, QSet<ResourcePath> &subjects
 
 void ResourceChecks::noteInstance(const ResourcePath &host, QSet<ResourcePath> &subjects)
 {
-    const auto instance = instanceAt(m_store, std::bind_front(&Liveness::isAlive, &m_liveness), host, m_now);
+    const IsHostAlive isAlive = std::bind_front(&Liveness::isAlive, &m_liveness);
+    const auto instance = hasRoomToParse(host) ? instanceAt(m_store, isAlive, host, m_now) : std::nullopt;
     const auto reported = instance ? ReportedVersions::parse(instance->attributes()) : ReportedVersions::Map();
     const ResourcePath service = host.collection();
-    for (const ResourcePath &application : m_instances.put(m_store, host, instance, reported)) {
+    for (const ResourcePath &application : m_instances.put(host, instance, reported)) {
         m_board.setUse(application.text(), service.text(), m_instances.isUsedIn(application, service.text()));
         subjects.insert(application);
     }
+    for (const auto &[application, versions] : reported) // Its list also has the instances that do not count.
+        m_board.touchInstances(application);
     m_troubles.put(host, instance, reported);
     subjects.insert(service);
+}
+
+/// The attributes of an instance need many times their size while they are parsed.
+bool ResourceChecks::hasRoomToParse(const ResourcePath &host)
+{
+    constexpr qint64 bytesForEachLine = 400;
+    constexpr qint64 harmlessLines = 2000;
+    qint64 lines = 0;
+    for (const RecordPointer &record : {m_store.find(host), m_store.find(host.part(ResourceKind::Health))}) {
+        if (record && record->body().size() > harmlessLines)
+            lines = std::max<qint64>(lines, record->body().count('\n'));
+    }
+    return lines <= harmlessLines || m_budget.share(StatusBudget::ownerOf(host.collection()), lines * bytesForEachLine);
 }
 
 void ResourceChecks::noteRollout(const ResourcePath &path)
@@ -237,18 +303,6 @@ void ResourceChecks::noteProposal(const ResourcePath &path)
     m_board.replace(path.text(), entries, m_now);
 }
 
-void ResourceChecks::notePatches(const ResourcePath &application)
-{
-    m_filePatches.remove(application);
-    const RecordPointer record = m_store.find(application);
-    const FilePatches stored = record ? filePatchesIn(record->body()) : FilePatches();
-    for (const ConfigValue &patch : stored.patches.children) {
-        m_filePatches[application].all.insert(patch.key);
-        if (dependsOnSpelling(stored.format, patch))
-            m_filePatches[application].dependingOnSpelling.insert(patch.key);
-    }
-}
-
 void ResourceChecks::notePins(const ResourcePath &application)
 {
     const RecordPointer record = m_store.find(application);
@@ -276,6 +330,7 @@ ResourceChecks::Entries ResourceChecks::checkApplication(const ResourcePath &app
     if (!record) {
         m_lags.remove(application);
         m_openRefusals.remove(application);
+        m_filePatches.erase(application);
         m_board.setInstances(application.text(), {});
         const Entries kept = checkKeptVersions(application);
         return kept.empty() ? checkMissingApplication(application) : kept;
@@ -292,14 +347,39 @@ ResourceChecks::Entries ResourceChecks::checkApplication(const ResourcePath &app
     if (const auto reverted = revertTimeIn(record->fields()); reverted && isNews(*reverted, application))
         entries.push_back({StatusType::VersionReverted, application.text(),
                            withAuthor({}, record->client(), reasonOf(*record)), *reverted});
-    if (const auto patches = m_filePatches.constFind(application); patches != m_filePatches.cend()) {
-        if (const QByteArrayList hosts = m_instances.hostsIgnoring(application, *patches); !hosts.isEmpty())
-            entries.push_back({StatusType::PatchIgnored,
-                               application.text(),
-                               {{u"count"_s, hosts.size()}, {u"host"_s, QString::fromLatin1(hosts.first())}}});
-    }
+    std::ranges::move(checkPatches(*record), std::back_inserter(entries));
     std::ranges::move(checkBypasses(*record, rollout), std::back_inserter(entries));
     return entries;
+}
+
+/// Compat(0.4.0): Later instances apply all patches.
+ResourceChecks::Entries ResourceChecks::checkPatches(const Record &application)
+{
+    const ResourcePath path = application.path();
+    if (application.isTombstone() || !m_instances.hasOldInstances(path)) {
+        m_filePatches.erase(path);
+        return {};
+    }
+    const auto [known, isNew] = m_filePatches.try_emplace(path);
+    auto &[names, share] = known->second;
+    qint64 bytes = 0;
+    const FilePatches stored = isNew ? filePatchesIn(application.body()) : FilePatches();
+    for (const ConfigValue &patch : stored.patches.children) {
+        names.all.insert(patch.key);
+        if (dependsOnSpelling(stored.format, patch))
+            names.dependingOnSpelling.insert(patch.key);
+        bytes += 2 * (80 + std::ssize(patch.key));
+    }
+    if (bytes > 0)
+        share = m_budget.share(StatusBudget::ownerOf(StatusType::PatchIgnored), bytes);
+    if (names.all.empty())
+        return {};
+    const auto [count, host] = m_instances.hostsIgnoring(path, names);
+    if (!share)
+        m_filePatches.erase(known);
+    if (count == 0)
+        return {};
+    return {{StatusType::PatchIgnored, path.text(), {{u"count"_s, count}, {u"host"_s, QString::fromLatin1(host)}}}};
 }
 
 /// For an application without a record or a tombstone, as after the loss of all data files.
@@ -373,11 +453,11 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
         } else if (versions.cannotWrite(application)) {
             counts.refused += std::ssize(hosts);
             counts.unwritable += std::ssize(hosts);
-            refusingHost = refusingHost.isEmpty() ? *hosts.begin() : refusingHost;
+            refusingHost = refusingHost.isEmpty() ? hosts.first() : refusingHost;
         } else if (status == VersionStatus::Refused) {
             counts.refused += std::ssize(hosts);
             suspected += versions.turnFor(application) == TurnState::Suspected ? std::ssize(hosts) : 0;
-            refusingHost = *hosts.begin();
+            refusingHost = hosts.first();
             if (counts.workingVersion == 0 && versions.used < counts.version) // The oldest one works for all of them.
                 counts.workingVersion = versions.used;
         } else if (status == VersionStatus::Current || status == VersionStatus::Unconfirmed) {
@@ -397,7 +477,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             if (start) {
                 overdue += std::ssize(hosts);
                 returning += hasCandidate && rollout.base == application.version() ? std::ssize(hosts) : 0;
-                overdueHost = *hosts.begin();
+                overdueHost = hosts.first();
                 overdueSince = std::min(overdueSince, *start);
             }
         }
@@ -514,7 +594,7 @@ std::optional<ResourceChecks::OpenRefusal> ResourceChecks::trackRefusals(const R
             = versions.refused == rollout.startedAt || versions.refused > application.time.toMicroseconds();
         if (versions.refused <= std::max(versions.used, open.version) || versions.isUnwritable || isOfCandidate)
             continue;
-        const ResourcePath host = hostAt(*hosts.begin());
+        const ResourcePath host = hostAt(hosts.first());
         const QByteArray service = host.collection().text();
         const RecordPointer record
             = hasPassedIn(service, versions.refused, groups) ? RecordPointer() : m_store.find(host);
@@ -549,12 +629,13 @@ bool ResourceChecks::sparesCountingServices(const Record &application, const Ins
     if (const PolicyPointer policy = m_store.policyOf(path); !policy || policy->services.isEmpty())
         return false;
     const CountingServices counting(m_store, path, CountingServices::Purpose::Rollouts);
-    const auto counts = [&counting](const QByteArray &host) { return counting.includesHost(hostAt(host)); };
-    return std::ranges::none_of(absent.hostsWithout, counts)
+    const auto counts = [&counting](const HostGroup *hosts) {
+        return hosts->hasHostThat([&counting](const ResourcePath &host) { return counting.includesHost(host); });
+    };
+    return std::ranges::none_of(absent.groupsWithout, counts)
         && std::ranges::none_of(m_instances.groupsOf(path), [&](const auto &group) {
                const auto &[versions, hosts] = group;
-               return (versions.blames(application) || versions.lateState == LateState::HeldBack)
-                   && std::ranges::any_of(hosts, counts);
+               return (versions.blames(application) || versions.lateState == LateState::HeldBack) && counts(&hosts);
            });
 }
 
@@ -568,7 +649,7 @@ ResourceChecks::Entries ResourceChecks::checkKeptVersions(const ResourcePath &ap
         if (!isKept(application, versions.used))
             continue;
         count += std::ssize(hosts);
-        details[u"host"] = QString::fromLatin1(*hosts.begin());
+        details[u"host"] = QString::fromLatin1(hosts.first());
         details[u"version"] = QString::fromLatin1(momentText(versions.used));
     }
     if (count == 0)

@@ -6,10 +6,12 @@
 #include "live/serviceindex.h"
 #include "status/instanceindex.h"
 #include "status/lag.h"
+#include "status/secondpass.h"
 #include "status/servicechecks.h"
 #include "status/statusboard.h"
 
-#include <span>
+#include <map>
+#include <vector>
 
 namespace nesoi
 {
@@ -17,16 +19,22 @@ namespace nesoi
 /// Keeps the entries for services, applications, policies and tokens up to date. It checks such a subject again when
 /// one of its records has changed, or when a time has come that the last check has named.
 ///
+/// Memory: 200 bytes from the StatusBudget for each subject that waits for such a time. The last rollout of an
+/// application needs 300 bytes, and up to 1,500 bytes and twice its reason if it has entries.
+///
 /// Threads: one.
 class ResourceChecks
 {
 public:
-    ResourceChecks(const Store &store, const Liveness &liveness, const ServiceIndex &services, StatusBoard &board);
+    ResourceChecks(const Store &store, const Liveness &liveness, const ServiceIndex &services, StatusBoard &board,
+                   StatusBudget &budget);
 
     /// Checks all that the store has. now: the cluster's time, in microseconds since 1970.
     void load(qint64 now);
     /// changed: the records that were written since the last call, and the hosts that have expired or come back.
-    void update(std::span<const RecordPointer> changed, qint64 now);
+    void update(std::vector<RecordPointer> changed, qint64 now);
+    /// Returns whether something may be missing, because the budget has had no room for it.
+    [[nodiscard]] bool isIncomplete() const { return m_secondPass.isNeeded(); }
 
 private:
     using Entries = std::vector<StatusEntry>;
@@ -49,12 +57,20 @@ private:
         QJsonObject details{};
     };
 
+    struct FilePatchFacts {
+        InstanceIndex::FilePatchNames names{};
+        StatusBudget::Share share{};
+    };
+
+    void noteAll(std::vector<RecordPointer> changed);
+    void noteAgain(std::vector<RecordPointer> records);
     void note(const ResourcePath &path, QSet<ResourcePath> &subjects);
     void noteInstance(const ResourcePath &host, QSet<ResourcePath> &subjects);
+    [[nodiscard]] bool hasRoomToParse(const ResourcePath &host);
     void noteRollout(const ResourcePath &path);
     void noteProposal(const ResourcePath &path);
-    void notePatches(const ResourcePath &application);
     void notePins(const ResourcePath &application);
+    void checkAll(QSet<ResourcePath> &subjects);
     void check(const ResourcePath &subject);
 
     [[nodiscard]] Entries checkApplication(const ResourcePath &application);
@@ -67,6 +83,7 @@ private:
     [[nodiscard]] std::optional<OpenRefusal> trackRefusals(const Record &application, const RolloutFacts &rollout);
     [[nodiscard]] StatusEntry describeEarlierRefusal(const ResourcePath &application, const OpenRefusal &refusal) const;
     [[nodiscard]] bool sparesCountingServices(const Record &application, const InstanceIndex::Absent &absent) const;
+    [[nodiscard]] Entries checkPatches(const Record &application);
     [[nodiscard]] Entries checkMissingApplication(const ResourcePath &application);
     [[nodiscard]] Entries checkBypasses(const Record &application, const RolloutFacts &rollout);
     [[nodiscard]] bool isNews(qint64 moment, const ResourcePath &application);
@@ -82,15 +99,17 @@ private:
     const Store &m_store;
     const Liveness &m_liveness;
     StatusBoard &m_board;
+    StatusBudget &m_budget;
 
     qint64 m_now = 0;
-    InstanceIndex m_instances;
-    TroubleIndex m_troubles{m_store};
+    SecondPass m_secondPass{m_store, m_budget};
+    InstanceIndex m_instances{m_store, m_budget};
+    TroubleIndex m_troubles{m_store, m_budget};
     Suspects m_suspects{m_store};
     ServiceChecks m_services;
     QHash<ResourcePath, RolloutFacts> m_rollouts; ///< By application.
     QHash<ResourcePath, RolloutFacts> m_failedProposals; ///< By application.
-    QHash<ResourcePath, InstanceIndex::FilePatchNames> m_filePatches; ///< Of files that are not JSON.
+    std::map<ResourcePath, FilePatchFacts> m_filePatches; ///< Of the applications that have old instances.
     QHash<ResourcePath, Lag> m_lags; ///< Of the applications with outdated instances.
     QHash<ResourcePath, OpenRefusal> m_openRefusals; ///< By application.
     QHash<ResourcePath, qint64> m_nextChecks;

@@ -7,7 +7,6 @@
 #include "instances/oldclients.h"
 #include "resource/policy.h"
 #include "resource/statusrecords.h"
-#include "resource/token.h"
 
 #include <algorithm>
 #include <iterator>
@@ -25,9 +24,9 @@ namespace
 constexpr qint64 unhealthyAfterUs = 30'000'000; ///< The time that a program gets to start.
 constexpr qint64 sameOutageUs = 15'000'000; ///< As in Doubts, which tells these instances to keep their version.
 
-bool isOnItsWay(const Instance &instance)
+bool isOnItsWay(const TroubleIndex::Trouble &trouble)
 {
-    return instance.state == InstanceState::Starting || instance.state == InstanceState::Restarting;
+    return trouble.state == InstanceState::Starting || trouble.state == InstanceState::Restarting;
 }
 
 /// Returns the time before which a failure belongs to an outage that an earlier version has not cured, or 0.
@@ -57,11 +56,13 @@ std::map<const Record *, qint64> endsOfOutagesWithout(const std::vector<const Tr
 } // namespace
 
 ServiceChecks::ServiceChecks(const Store &store, const Liveness &liveness, const ServiceIndex &services,
-                             StatusBoard &board, const TroubleIndex &troubles, Suspects &suspects, HasCome hasCome)
+                             StatusBoard &board, StatusBudget &budget, const TroubleIndex &troubles, Suspects &suspects,
+                             HasCome hasCome)
     : m_store(store)
     , m_liveness(liveness)
     , m_services(services)
     , m_board(board)
+    , m_budget(budget)
     , m_troubles(troubles)
     , m_suspects(suspects)
     , m_hasCome(std::move(hasCome))
@@ -74,18 +75,41 @@ void ServiceChecks::note(const Record &changed, const InstanceIndex &instances)
     if (changed.pathKind() == ResourceKind::Health && changed.isTombstone()) { // That dismisses a crash.
         const ResourcePath host = changed.path().collection();
         const auto state = m_troubles.stateOf(host);
-        if (m_departures.value(host.collection()).host == host && state && hasExited(*state))
-            m_departures.remove(host.collection());
+        const auto departure = m_departures.find(host.collection());
+        if (departure != m_departures.end() && departure->second.host == host && state && hasExited(*state))
+            m_departures.erase(departure);
     }
-    if (!mayBeCrash(changed))
+    if (mayBeCrash(changed))
+        noteDeparture(changed, instances);
+}
+
+void ServiceChecks::noteAgain(const Record &record, const InstanceIndex &instances)
+{
+    // A later departure was not refused. If it is unknown, it has been explained or dismissed.
+    if (mayBeCrash(record) && record.time.toMicroseconds() <= m_lastRefusedDeparture)
+        noteDeparture(record, instances);
+}
+
+void ServiceChecks::noteDeparture(const Record &tombstone, const InstanceIndex &instances)
+{
+    const ResourcePath service = tombstone.path().subject();
+    const qint64 deletedAt = tombstone.time.toMicroseconds();
+    if (deletedAt + goneForUs <= m_liveness.now())
         return;
-    auto &[host, time, change] = m_departures[changed.path().subject()];
-    if (changed.time.toMicroseconds() >= time) {
-        host = changed.path();
-        time = changed.time.toMicroseconds();
+    auto &[host, time, change, share] = m_departures[service];
+    if (!share)
+        share = m_budget.share(StatusBudget::ownerOf(StatusType::ServiceGone), 250 + 3 * tombstone.pathText().size());
+    if (!share) {
+        m_departures.erase(service);
+        m_lastRefusedDeparture = std::max(m_lastRefusedDeparture, deletedAt);
+        return;
+    }
+    if (deletedAt >= time) {
+        host = tombstone.path();
+        time = deletedAt;
     }
     change = laterSuspect({}, change, time);
-    for (const ResourcePath &application : instances.applicationsOf(changed.path()))
+    for (const ResourcePath &application : instances.applicationsOf(tombstone.path()))
         change = laterSuspect(change, m_store.find(application), time);
 }
 
@@ -116,8 +140,7 @@ ServiceChecks::Troubles ServiceChecks::troublesOf(const ResourcePath &service)
 {
     Troubles troubles;
     for (const auto &[host, trouble] : m_troubles.of(service).troubles) {
-        const Instance &instance = trouble.instance;
-        if (!instance.isOutOfService && (!instance.report || !m_hasCome(endOfHealthReport(*instance.report), service)))
+        if (!trouble.isOutOfService && (!trouble.reportEnd || !m_hasCome(*trouble.reportEnd, service)))
             troubles.push_back(&trouble);
     }
     return troubles;
@@ -129,12 +152,12 @@ ServiceChecks::Entries ServiceChecks::checkDeparture(const ResourcePath &service
     const auto departure = m_departures.find(service);
     if (departure == m_departures.end())
         return {};
-    auto &[host, time, change] = *departure;
+    auto &[host, time, change, share] = departure->second;
     const auto state = host ? m_troubles.stateOf(*host) : std::nullopt;
     const RecordPointer report = host ? m_store.find(host->part(ResourceKind::Health)) : RecordPointer();
     const bool isIntended = state == InstanceState::Stopped && report && !isUnplannedStop(report->body());
     if (isIntended || m_hasCome(time + goneForUs, service)) {
-        m_departures.remove(service);
+        m_departures.erase(departure);
         return {};
     }
     // A stop proves nothing about a change, and neither does a failure without it.
@@ -175,11 +198,12 @@ ServiceChecks::Entries ServiceChecks::checkHosts(const ResourcePath &service, co
 /// Returns when the last usable host of a service was lost.
 qint64 ServiceChecks::startOfOutage(const ResourcePath &service) const
 {
-    const ServiceIndex::HostChanges all = m_services.hostsSince(service.name(), 0);
-    qint64 start = all.latest && all.latest->isTombstone() ? all.latest->time.toMicroseconds() : 0;
-    for (const ServiceIndex::Host &host : all.hosts) {
-        const RecordPointer maintenance = m_store.maintenanceOf(host.record->path());
-        start = std::max(start, maintenance ? maintenance->time.toMicroseconds() : endOfTtl(*host.record));
+    const RecordPointer latest = m_services.hostsSince(service.name(), m_services.stampOf(service.name())).latest;
+    qint64 start = latest && latest->isTombstone() ? latest->time.toMicroseconds() : 0;
+    for (RecordQueue hosts = m_store.allMembers(service).first; !hosts.isEmpty();) {
+        const RecordPointer host = hosts.takeFirst();
+        const RecordPointer maintenance = m_store.maintenanceOf(host->path());
+        start = std::max(start, maintenance ? maintenance->time.toMicroseconds() : endOfTtl(*host));
     }
     return start;
 }
@@ -201,16 +225,16 @@ ServiceChecks::Entries ServiceChecks::checkAbsences(const ResourcePath &service,
         entries.push_back({StatusType::MasterLost, service.text(), details,
                            maintenance ? maintenance->time.toMicroseconds() : endOfTtl(*master)});
     }
-    std::erase_if(troubles, [](const auto *one) { return !one->instance.tokenRefusal; });
+    std::erase_if(troubles, [](const auto *one) { return !one->tokenRefusal; });
     if (!troubles.empty()) {
-        const Instance &first = troubles.front()->instance;
-        const auto hasExpired = [](const auto *one) { return qstrcmp(one->instance.tokenRefusal, "expired") == 0; };
+        const TroubleIndex::TokenRefusal &first = *troubles.front()->tokenRefusal;
+        const auto hasExpired = [](const auto *one) { return qstrcmp(one->tokenRefusal->cause, "expired") == 0; };
         const QJsonObject details{{u"count"_s, qint64(troubles.size())},
                                   {u"expired"_s, qint64(std::ranges::count_if(troubles, hasExpired))},
                                   {u"hosts"_s, hosts},
-                                  {u"client"_s, QString::fromLatin1(tokenNameOf(first.host->client()))},
-                                  {u"refusal"_s, QLatin1StringView(first.tokenRefusal)}};
-        entries.push_back({StatusType::TokenRefused, service.text(), details, endOfTtl(*first.host)});
+                                  {u"client"_s, QString::fromLatin1(first.token)},
+                                  {u"refusal"_s, QLatin1StringView(first.cause)}};
+        entries.push_back({StatusType::TokenRefused, service.text(), details, first.expiredAt});
         if (std::ranges::all_of(troubles, hasExpired))
             entries.back().situation = StatusSituation::TokensExpired;
     }
@@ -226,18 +250,17 @@ ServiceChecks::Entries ServiceChecks::checkHealth(const ResourcePath &service, c
 {
     const bool isDown = counts.inService == 0;
     const QSet<QByteArray> replaced = m_troubles.of(service).findReplaced();
-    const auto harmless = std::ranges::stable_partition(troubles, [&](const auto *one) {
-        return isFailing(*one, isDown, replaced.contains(one->instance.path.text()));
-    });
-    const qint64 starting = std::ranges::count_if(
-        harmless, [](const auto *one) { return !one->instance.host && isOnItsWay(one->instance); });
+    const auto harmless = std::ranges::stable_partition(
+        troubles, [&](const auto *one) { return isFailing(service, *one, isDown, replaced.contains(one->host)); });
+    const qint64 starting
+        = std::ranges::count_if(harmless, [](const auto *one) { return !one->isRegistered && isOnItsWay(*one); });
     troubles.erase(harmless.begin(), harmless.end());
     UnhealthyInstances unhealthy;
     qint64 since = m_now;
     for (const TroubleIndex::Trouble *trouble : troubles) {
         const TroubleIndex::Outage &outage = *trouble->outage;
         if (outage.state == InstanceState::Unhealthy)
-            unhealthy.append({trouble->instance.path.text(), outage.detail, outage.since, trouble->versions});
+            unhealthy.append({trouble->host, outage.detail, outage.since, trouble->versions});
         since = std::min(since, outage.since);
     }
     m_board.setUnhealthy(service.text(), unhealthy);
@@ -261,13 +284,13 @@ ServiceChecks::Entries ServiceChecks::checkStart(const ResourcePath &service, co
     qint64 servedUntil = 0;
     Troubles starting;
     for (const TroubleIndex::Trouble *trouble : troubles) {
-        const Instance &instance = trouble->instance;
-        if (const RecordPointer host = m_store.findIncludingTombstone(instance.path); host && mayBeCrash(*host))
+        const ResourcePath path = ResourcePath::restore(ResourceKind::Host, trouble->host);
+        if (const RecordPointer host = m_store.findIncludingTombstone(path); host && mayBeCrash(*host))
             servedUntil = std::max(servedUntil, host->time.toMicroseconds());
-        if (isOnItsWay(instance))
+        if (isOnItsWay(*trouble))
             starting.push_back(trouble);
     }
-    const auto follows = [&](const auto *one) { return one->instance.since < servedUntil + justServedUs; };
+    const auto follows = [&](const auto *one) { return one->since < servedUntil + justServedUs; };
     if (std::ranges::none_of(starting, follows) || !m_hasCome(servedUntil + shortStartUs, service))
         return {};
     StatusEntry entry{
@@ -278,21 +301,20 @@ ServiceChecks::Entries ServiceChecks::checkStart(const ResourcePath &service, co
     return {entry};
 }
 
-bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown, bool isReplaced)
+bool ServiceChecks::isFailing(const ResourcePath &service, const TroubleIndex::Trouble &trouble, bool isDown,
+                              bool isReplaced)
 {
     if (!trouble.outage)
         return false;
-    const Instance &instance = trouble.instance;
-    const ResourcePath service = instance.path.collection();
-    const auto hasLasted = [&](qint64 time) { return m_hasCome(instance.since + time, service); };
+    const auto hasLasted = [&](qint64 time) { return m_hasCome(trouble.since + time, service); };
     if (trouble.outage->beganInCrashLoop && !isDown) // `health-flapping` stands for it, also while it is up.
         return !isReplaced && m_hasCome(trouble.outage->since + unhealthyAfterUs, service);
     if (trouble.outage->isFailure)
         return !isReplaced || !hasLasted(unhealthyAfterUs);
-    if (instance.state == InstanceState::Waiting)
+    if (trouble.state == InstanceState::Waiting)
         return hasLasted(unhealthyAfterUs);
-    const qint64 startTimeout = instance.startTimeout();
-    return isDown && hasLasted(startTimeout > Rollout::defaultTimeout ? startTimeout : unhealthyAfterUs);
+    return isDown
+        && hasLasted(trouble.startTimeout > Rollout::defaultTimeout ? trouble.startTimeout : unhealthyAfterUs);
 }
 
 /// Names the most frequent failure, what Nesoi has done, and the latest change that came just before a failure.
@@ -323,7 +345,7 @@ void ServiceChecks::describeFailures(StatusEntry &entry, const Troubles &trouble
     const QString &detail = example.outage->detail;
     entry.details[u"detail"] = detail.endsWith(u'.') ? detail.chopped(1) : detail;
     entry.details[u"state"] = QString::fromLatin1(QByteArrayView(instanceStateNames.at(size_t(example.outage->state))));
-    entry.details[u"instance"] = QString::fromLatin1(example.instance.path.text());
+    entry.details[u"instance"] = QString::fromLatin1(example.host);
     if (example.wait && !change)
         describeWait(entry, *example.wait);
     describeAction(entry, troubles);
@@ -383,11 +405,10 @@ ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &servic
     std::map<StatusType, qint64> numbers;
     RecordPointer change; // The latest one after which a program has kept crashing
     for (const TroubleIndex::Trouble *trouble : troubles) {
-        const Instance &instance = trouble->instance;
-        const QString host = QString::fromLatin1(instance.path.text());
+        const QString host = QString::fromLatin1(trouble->host);
         for (const auto &[condition, sentence] : trouble->conditions) {
-            if (condition == InstanceCondition::HealthFlapping && instance.crashLoopEnd
-                && m_hasCome(*instance.crashLoopEnd, service))
+            if (condition == InstanceCondition::HealthFlapping && trouble->crashLoopEnd
+                && m_hasCome(*trouble->crashLoopEnd, service))
                 continue;
             if (const RecordPointer &own = trouble->changeBeforeCrashes;
                 own && condition == InstanceCondition::HealthFlapping && (!change || change->time < own->time))
@@ -396,12 +417,12 @@ ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &servic
             if (++numbers[type] == 1)
                 entries.push_back({type, service.text(), {{u"host"_s, host}, {u"detail"_s, sentence}}});
         }
-        if (trouble->wait && instance.isAlive() && ++numbers[StatusType::InstancesWaiting] == 1) {
+        if (trouble->wait && trouble->isAlive && ++numbers[StatusType::InstancesWaiting] == 1) {
             entries.push_back({StatusType::InstancesWaiting, service.text(), {{u"instance"_s, host}}});
             describeWait(entries.back(), *trouble->wait);
         }
     }
-    const auto isUnlisted = [](const auto *one) { return !one->instance.host && one->outage; };
+    const auto isUnlisted = [](const auto *one) { return !one->isRegistered && one->outage; };
     const qint64 instances = counts.total() + std::ranges::count_if(troubles, isUnlisted);
     for (StatusEntry &entry : entries) {
         const bool hasSuspect = change && entry.type == StatusType::HealthFlapping;
@@ -430,15 +451,16 @@ QSet<ResourcePath> ServiceChecks::noteRecovery(qint64 now)
         for (const RecordPointer &record : records)
             noteReturn(*record);
     }
-    return {m_returns.keyBegin(), m_returns.keyEnd()};
+    return incompleteServices();
 }
 
 void ServiceChecks::noteReturn(const Record &changed)
 {
     if (!isHostAfter(m_recovery, changed))
         return;
-    if (const auto found = m_returns.find(changed.path().collection()); found != m_returns.end())
-        found->hosts.insert(changed.path());
+    const auto found = m_returns.find(changed.path().collection());
+    if (found != m_returns.end() && 2 * found->hosts.size() < found->awaited)
+        found->hosts.insert(::qHash(changed.pathText()));
 }
 
 /// The service may have shrunk since the backup, so half of its hosts are enough.

@@ -8,48 +8,37 @@
 namespace nesoi
 {
 
-namespace
+StatusBoard::StatusBoard(StatusBudget &budget)
+    : m_budget(budget)
 {
-
-StatusBoard::Row printStatusRow(StatusEntry entry)
-{
-    StatusBoard::Row row{entry, entry.print()};
-    const auto hide = [&](QStringView path, std::initializer_list<QStringView> itsFields) {
-        if (!entry.details.contains(path))
-            return;
-        row.related = entry.details.take(path).toString().toLatin1();
-        for (const QStringView key : itsFields)
-            entry.details.remove(key);
-        entry.situation = traitsOf(entry.situation).withoutRelated.value_or(entry.situation);
-        row.textWithoutRelated = entry.print();
-    };
-    // No entry names more than one resource in these.
-    if (!entry.path.startsWith("/srv/")) // Those who see the entry of a service may read its hosts.
-        hide(u"host", {u"cause", u"subcause", u"detail", u"exit_code"});
-    hide(u"application", {u"changed_at", u"by", u"reason", u"working_version", u"policy", u"deleted_at"});
-    hide(u"action_application", {u"stored_version", u"policy"});
-    hide(u"token", {u"issuer"});
-    hide(u"resource", {});
-    return row;
 }
-
-} // namespace
 
 std::vector<StatusEntry> StatusBoard::replace(const QByteArray &source, std::vector<StatusEntry> entries, qint64 now)
 {
-    std::set<Key> ended = m_sources.take(source);
-    std::map<Key, Row> changed;
+    constexpr size_t maxPrintedRows = 2000;
+    std::set<Key> ended;
+    for (auto known = m_sources.lower_bound(source); known != m_sources.end() && known->first == source;)
+        ended.insert(m_sources.extract(known++).mapped());
+    std::map<Key, StatusRow> changed;
     for (StatusEntry &entry : entries) {
         const Key key{entry.type, entry.path};
         const auto known = m_state.rows.find(key);
         const bool isNew = known == m_state.rows.end();
         if (entry.since == 0)
             entry.since = isNew ? now : known->second.entry.since;
-        if (isNew || known->second.entry != entry)
-            changed.emplace(key, printStatusRow(entry));
-        else
+        PackedEntry packed(entry);
+        if (!isNew && known->second.entry.bytes == packed.bytes) {
             ended.erase(key);
-        m_sources[source].insert(key);
+            m_sources.emplace(source, known->first);
+            continue;
+        }
+        if (!isNew)
+            known->second.share.reset(); // No reader looks at it.
+        StatusRow row(entry, std::move(packed), m_state.rows.size() + changed.size() < maxPrintedRows);
+        if (charge(source, row)) {
+            changed.emplace(key, std::move(row));
+            m_sources.emplace(source, key);
+        }
     }
     if (!ended.empty() || !changed.empty()) {
         const std::lock_guard lock(m_mutex);
@@ -59,6 +48,16 @@ std::vector<StatusEntry> StatusBoard::replace(const QByteArray &source, std::vec
         touch();
     }
     return entries;
+}
+
+/// Returns false if the budget has no room.
+bool StatusBoard::charge(const QByteArray &source, StatusRow &row)
+{
+    if (!source.startsWith('/'))
+        return true;
+    const qint64 texts = 2 * source.size() + row.entry.bytes.size() + row.related.size() + row.text.size();
+    row.share = m_budget.share(StatusBudget::ownerOf(row.entry.type), 400 + texts);
+    return bool(row.share);
 }
 
 void StatusBoard::setInstances(const QByteArray &application, const InstanceCounts &counts)
@@ -103,14 +102,16 @@ void StatusBoard::touchInstances(const ResourcePath &subject)
 
 void StatusBoard::touchInstancesOfServices(const ResourcePath &application)
 {
-    const auto used = m_state.services.find(application.text());
-    if (used == m_state.services.end())
-        return;
-    if (used->second.size() > m_instanceRevisions.size())
-        return touchAllInstances();
-    for (const QByteArray &service : used->second)
-        ++m_instanceRevisions.at(::qHash(service) % m_instanceRevisions.size());
-    touch();
+    size_t services = 0;
+    const auto end = m_state.uses.end();
+    for (auto use = m_state.uses.lower_bound({application.text(), {}}); use != end && use->first == application.text();
+         ++use) {
+        if (++services > m_instanceRevisions.size())
+            return touchAllInstances();
+        ++m_instanceRevisions.at(::qHash(use->second) % m_instanceRevisions.size());
+    }
+    if (services > 0)
+        touch();
 }
 
 void StatusBoard::touchAllInstances()
@@ -123,13 +124,10 @@ void StatusBoard::touchAllInstances()
 void StatusBoard::setUse(const QByteArray &application, const QByteArray &service, bool isUsed)
 {
     const std::lock_guard lock(m_mutex);
-    std::set<QByteArray> &services = m_state.services[application];
     if (isUsed)
-        services.insert(service);
+        m_state.uses.insert({application, service});
     else
-        services.erase(service);
-    if (services.empty())
-        m_state.services.erase(application);
+        m_state.uses.erase({application, service});
 }
 
 void StatusBoard::setUnhealthy(const QByteArray &service, const UnhealthyInstances &instances)

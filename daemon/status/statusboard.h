@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "status/statusentry.h"
+#include "status/statusrow.h"
 #include "store/record.h"
 
 #include <QHash>
@@ -19,7 +19,7 @@ namespace nesoi
 {
 
 /// Why entries may be missing.
-enum class StatusGap : quint8 { NotReady, CutOff, NoLeader, NodeSilent, Permissions, Limit, Exits };
+enum class StatusGap : quint8 { NotReady, CutOff, NoLeader, NodeSilent, Permissions, Limit, Exits, Memory };
 
 /// How many live instances of an application have which version.
 struct InstanceCounts {
@@ -39,17 +39,23 @@ struct InstanceCounts {
     bool operator==(const InstanceCounts &) const = default;
 };
 
+/// The paths of applications, each with the version that an instance runs, in microseconds since 1970.
+using VersionsOfInstance = QList<std::pair<QByteArray, qint64>>;
+
 struct UnhealthyInstance {
     QByteArray host; ///< Its path.
     QString detail;
     qint64 since = 0; ///< In microseconds since 1970.
-    QHash<QByteArray, QString> versions{}; ///< Those that it runs, by the paths of their applications.
+    VersionsOfInstance versions{};
 
     bool operator==(const UnhealthyInstance &) const = default;
 };
 using UnhealthyInstances = QList<UnhealthyInstance>;
 
-/// The list of what needs attention. Each entry is printed once, when it changes.
+/// The list of what needs attention. The first entries are printed when they change, and further ones for each client.
+///
+/// Memory: an entry needs 400 bytes, twice its path and its details as compact JSON, and up to 2,000 entries also their
+/// text. For the entries of resources, this comes from the StatusBudget.
 ///
 /// Threads: one changes it, and any may call the const functions, except has().
 class StatusBoard
@@ -57,22 +63,17 @@ class StatusBoard
 public:
     using Key = std::pair<StatusType, QByteArray>; ///< With the path.
 
-    struct Row {
-        StatusEntry entry;
-        QByteArray text{};
-        QByteArray related{}; ///< The path of another resource that the details name, if any.
-        QByteArray textWithoutRelated{}; ///< For clients that may not read that resource.
-    };
-
     struct State {
-        std::map<Key, Row> rows;
+        std::map<Key, StatusRow> rows;
         QHash<QByteArray, InstanceCounts> instances; ///< By the paths of the applications that have any.
         QHash<QByteArray, UnhealthyInstances> unhealthy; ///< By the paths of the services that have any.
-        /// The services that each application InstanceIndex::isUsedIn(). None of the sets is empty.
-        std::map<QByteArray, std::set<QByteArray>> services;
+        /// The paths of an application and of a service that it InstanceIndex::isUsedIn().
+        std::set<std::pair<QByteArray, QByteArray>> uses;
         std::set<StatusGap> gaps{StatusGap::NotReady};
         QStringList silentNodes; ///< Some addresses for StatusGap::NodeSilent.
     };
+
+    explicit StatusBoard(StatusBudget &budget);
 
     /// Calls a function with the State, under the lock.
     template <typename Reader>
@@ -91,7 +92,7 @@ public:
     [[nodiscard]] bool isHeld(const ResourcePath &application) const; ///< InstanceCounts::isHeld.
 
     /// Replaces the entries of a source, such as the path of a resource. No two sources have the same Key. Returns the
-    /// entries, each with a StatusEntry::since.
+    /// entries, each with a StatusEntry::since. A source that is no path must limit the number of its entries itself.
     std::vector<StatusEntry> replace(const QByteArray &source, std::vector<StatusEntry> entries, qint64 now);
     void setInstances(const QByteArray &application, const InstanceCounts &counts);
     void setUse(const QByteArray &application, const QByteArray &service, bool isUsed);
@@ -99,13 +100,15 @@ public:
     void setGaps(const std::set<StatusGap> &gaps, const QStringList &silentNodes);
     void touchInstances(const ResourcePath &subject);
     void touchInstancesOfServices(const ResourcePath &application);
+    void touchAllInstances();
     void touch() const { ++m_revision; } ///< Makes waiting clients look again.
     [[nodiscard]] bool has(const Key &key) const { return m_state.rows.contains(key); }
 
 private:
-    void touchAllInstances();
+    [[nodiscard]] bool charge(const QByteArray &source, StatusRow &row);
 
-    QHash<QByteArray, std::set<Key>> m_sources;
+    StatusBudget &m_budget;
+    std::multimap<QByteArray, Key> m_sources;
     mutable std::atomic<quint64> m_revision{0};
     std::array<std::atomic<quint64>, 1024> m_instanceRevisions{}; ///< By the hashes of the subjects.
     mutable std::mutex m_mutex; ///< Guards m_state. The thread that changes it reads it without the lock.

@@ -419,6 +419,11 @@ QByteArray StatusEntry::print() const
         nextStep += u" Only administrators and those that the policy %1 names may use --emergency."_s.arg(
             details[u"policy"].toString());
     object[u"next_step"] = nextStep;
+    return printStatusElement(object);
+}
+
+QByteArray printStatusElement(const QJsonObject &object)
+{
     const QByteArray compact = QJsonDocument(object).toJson(QJsonDocument::Compact);
     return "    " + toByteArray(indentJson(asStd(compact), 2));
 }

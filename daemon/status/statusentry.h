@@ -42,6 +42,9 @@ struct StatusEntry {
 /// How long the status shows that something has gone. It is short, because that may have been intended.
 inline constexpr qint64 goneForUs = qint64(3600) * 1'000'000;
 
+/// Returns the text of an object, indented as an element of a list in the response of GET /status.
+[[nodiscard]] QByteArray printStatusElement(const QJsonObject &object);
+
 /// Adds who has made a change, and why.
 [[nodiscard]] QJsonObject withAuthor(QJsonObject details, QByteArrayView client, QByteArrayView reason);
 

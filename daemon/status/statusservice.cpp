@@ -3,13 +3,13 @@
 
 #include "status/statusservice.h"
 
-#include "clocks.h"
 #include "gossip/gossipservice.h"
 #include "resource/statussituation.h"
 
 #include <QEventLoop>
 #include <QTimer>
 
+#include <algorithm>
 #include <numeric>
 
 using namespace Qt::StringLiterals;
@@ -22,6 +22,14 @@ namespace
 
 constexpr int statusUpdateMs = 250;
 constexpr int minFailedDeliveries = 3; ///< In a row. Fewer are usual while a receiver restarts.
+constexpr qsizetype hooksInOneCheck = 2000;
+constexpr qint64 maxReplacedBytesInQueue = 4 << 20;
+
+/// Returns how many entries the leader passes on. Each needs about 2 KiB on its way, and nodes limit the whole text.
+size_t maxReportedEntries(const MemoryUse &memory)
+{
+    return size_t(std::min<qint64>(memory.limit / (128 * 1024), 20'000));
+}
 
 bool needsAttention(const ShownHookState &hook)
 {
@@ -46,7 +54,7 @@ bool isJumpOfApplication(const Change &change)
 
 StatusService::StatusService(const StatusSetup &setup)
     : m_setup(setup)
-    , m_resources(setup.own.store, setup.liveness, setup.services, m_board)
+    , m_resources(setup.own.store, setup.liveness, setup.services, m_board, m_budget)
     , m_lostChanges(setup.own.store, setup.own.history, m_board)
     , m_thread(QThread::create([this] { run(); }))
 {
@@ -77,6 +85,8 @@ void StatusService::committed(const Commit &commit)
     const std::lock_guard lock(m_mutex);
     for (const Change &change : commit.changes) {
         keepLatest(m_latest, change.after);
+        if (change.before && !m_queue.empty())
+            m_replacedBytes += storedSizeOf(*change.before);
         if (isRefresh(change))
             continue;
         m_queue.push_back(change.after);
@@ -88,6 +98,21 @@ void StatusService::committed(const Commit &commit)
     m_queue.insert(m_queue.end(), commit.expired.begin(), commit.expired.end());
     m_queue.insert(m_queue.end(), commit.relisted.begin(), commit.relisted.end());
     m_queue.insert(m_queue.end(), commit.revived.begin(), commit.revived.end());
+    // The second term keeps the cost for each write constant.
+    if (m_replacedBytes > maxReplacedBytesInQueue + 64 * std::ssize(m_queue))
+        thinOutQueue();
+}
+
+/// Lets go of the records that have been replaced, while the thread is behind. A later change is in the queue itself.
+void StatusService::thinOutQueue()
+{
+    m_replacedBytes = 0;
+    for (RecordPointer &record : m_queue) {
+        const RecordPointer current = m_setup.own.store.findIncludingTombstone(record->path());
+        if (current)
+            record = current->changedAt == record->changedAt ? current : RecordPointer();
+    }
+    std::erase(m_queue, RecordPointer());
 }
 
 void StatusService::afterUpdate(std::function<void()> done)
@@ -147,14 +172,15 @@ void StatusService::findLatestRecord()
 void StatusService::update()
 {
     std::unique_lock lock(m_mutex);
-    const auto changed = std::exchange(m_queue, {});
+    auto changed = std::exchange(m_queue, {});
+    m_replacedBytes = 0;
     const auto waiting = std::exchange(m_waiting, {});
     const VersionJumps jumps = std::exchange(m_jumps, {});
     const RecordPointer latest = m_latest;
     lock.unlock();
     const qint64 now = m_setup.liveness.now();
-    m_resources.update(changed, now);
     m_lostChanges.update(jumps, changed, now);
+    m_resources.update(std::move(changed), now);
     m_board.replace("timestamps", checkTimestamps(latest, now), now);
     checkNodes(now);
     for (const auto &done : waiting)
@@ -184,57 +210,66 @@ void StatusService::checkNodes(qint64 now)
         gaps.insert(StatusGap::NoLeader);
     else if (!m_reports.isComplete(*view))
         gaps.insert(StatusGap::NodeSilent);
+    if (m_resources.isIncomplete() || m_reports.isCutShort())
+        gaps.insert(StatusGap::Memory);
     m_board.setGaps(gaps, gaps.contains(StatusGap::NodeSilent) ? m_reports.silentAddresses(*view) : QStringList());
 }
 
 void StatusService::report(PeerClient &client)
 {
     const auto view = m_setup.gossip.view();
-    checkHooks(view->isLeading());
+    const size_t maxEntries = maxReportedEntries(m_setup.measureMemory());
+    checkHooks(view->isLeading(), maxEntries);
     std::vector<StatusEntry> entries = m_ownEntries;
-    entries.insert(entries.end(), m_hookEntries.begin(), m_hookEntries.end());
     for (const auto &[application, obstacle] : m_setup.rollouts.blockedReverts()) {
         const char *name = revertObstacleNames.at(size_t(obstacle));
-        if (m_setup.own.store.find(application->path()) == application)
+        if (entries.size() <= maxEntries && m_setup.own.store.find(application->path()) == application)
             entries.push_back({StatusType::RevertBlocked,
                                application->path().text(),
                                {{u"obstacle"_s, QLatin1StringView(name)}},
                                0,
                                situationOfObstacle(name).value()});
     }
+    entries.insert(entries.end(), m_hookEntries.begin(), m_hookEntries.end());
+    const bool isCutShort = entries.size() > maxEntries;
+    entries.resize(std::min(entries.size(), maxEntries));
     m_links.update(*view, m_reports.failingPeers(*view));
-    m_reports.exchange(*view, {entries, m_lostChanges.first(NodeReports::maxLostChanges), m_links.unreached()}, client);
+    m_reports.exchange(
+        *view, {entries, m_lostChanges.first(NodeReports::maxLostChanges), m_links.unreached(), isCutShort}, client);
     const bool isLeader = view->leader == view->self;
     m_lostChanges.adopt(isLeader ? m_reports.offeredLostChanges() : m_reports.lostChanges(), !isLeader);
 }
 
-/// Reads the states of all web-hooks only if an attempt has ever failed, and less often if there are many.
-void StatusService::checkHooks(bool isLeading)
+/// Reads the states of all web-hooks only if an attempt has ever failed, and one page in each call. It keeps one
+/// entry more than maxEntries, which shows that there are too many.
+void StatusService::checkHooks(bool isLeading, size_t maxEntries)
 {
     const HookService::Statistics hooks = m_setup.hooks.statistics();
     const bool haveAllSucceeded = std::reduce(hooks.attempts.begin(), hooks.attempts.end())
         == hooks.attempts[size_t(HookResponse::Kind::Received)];
     if (!isLeading || (haveAllSucceeded && hooks.depth.failing == 0)) {
         m_hookEntries.clear();
-        m_hookStates = {};
+        m_hookRound = {};
         return;
     }
-    if (m_hookStates.valid() && m_hookStates.wait_for(std::chrono::seconds(0)) == std::future_status::ready) {
-        const ShownHookStates states = m_hookStates.get();
-        m_nextHookCheck = monotonicMilliseconds() + std::ssize(states) / 2;
-        m_hookEntries.clear();
-        for (const auto &[hook, state] : states) {
-            if (needsAttention(state))
-                m_hookEntries.push_back(
+    auto &[states, next, entries] = m_hookRound;
+    if (states.valid()) {
+        if (states.wait_for(std::chrono::seconds(0)) != std::future_status::ready)
+            return;
+        for (const auto &[hook, state] : states.get()) {
+            if (needsAttention(state) && entries.size() <= maxEntries)
+                entries.push_back(
                     {StatusType::WebHookFailing, hook.text(), {{u"attempts"_s, std::max(state.failures, 1)}}});
         }
+        if (next.isEmpty())
+            m_hookEntries = std::exchange(entries, {});
     }
-    if (!m_hookStates.valid() && monotonicMilliseconds() >= m_nextHookCheck) {
-        const auto promise = std::make_shared<std::promise<ShownHookStates>>();
-        m_hookStates = promise->get_future();
-        m_setup.hooks.states({ResourcePath::allHooks()},
-                             [promise](ShownHookStates &&states) { promise->set_value(std::move(states)); });
-    }
+    const HookSelection page{ResourcePath::allHooks(), {.after = next, .limit = hooksInOneCheck}};
+    const Members members = m_setup.own.store.members(page.path, page.selection);
+    next = members.more ? members.records.back()->pathText().toByteArray() : QByteArray();
+    const auto promise = std::make_shared<std::promise<ShownHookStates>>();
+    states = promise->get_future();
+    m_setup.hooks.states(page, [promise](ShownHookStates &&found) { promise->set_value(std::move(found)); });
 }
 
 } // namespace nesoi

@@ -26,10 +26,13 @@ struct StatusSetup {
     HookService &hooks;
     const RolloutService &rollouts;
     PeerSecurity &security;
+    std::function<MemoryUse()> measureMemory;
     bool isOpenToOthers = false; ///< Other machines can reach this node, and need no token.
 };
 
 /// Keeps the StatusBoard up to date, on a thread of its own ("status"). A write only adds its record to a queue.
+///
+/// Memory: the queue needs 8 bytes for each record, and keeps about 4 MiB of records that have been replaced.
 ///
 /// It must receive a commit after the ServiceIndex.
 ///
@@ -57,15 +60,24 @@ public:
     void committed(const Commit &commit) override;
 
 private:
+    /// One round of questions about the states of all web-hooks.
+    struct HookRound {
+        std::future<ShownHookStates> states{};
+        QByteArray next{}; ///< The path after which the next page begins; empty after the last page.
+        std::vector<StatusEntry> entries{};
+    };
+
+    void thinOutQueue();
     void run();
     void findLatestRecord();
     void update();
     void checkNodes(qint64 now);
     void report(PeerClient &client);
-    void checkHooks(bool isLeading);
+    void checkHooks(bool isLeading, size_t maxEntries);
 
     const StatusSetup m_setup;
-    StatusBoard m_board;
+    StatusBudget m_budget{m_setup.measureMemory};
+    StatusBoard m_board{m_budget};
     ResourceChecks m_resources;
     LostChanges m_lostChanges;
     MemberChecks m_members;
@@ -76,14 +88,14 @@ private:
     std::array<std::atomic<quint64>, bypassNames.size()> m_bypasses{};
     std::vector<StatusEntry> m_ownEntries;
     std::vector<StatusEntry> m_hookEntries;
-    std::future<ShownHookStates> m_hookStates;
-    MonotonicMs m_nextHookCheck = 0;
+    HookRound m_hookRound;
 
     std::unique_ptr<QThread> m_thread;
     QObject m_receiver; ///< Takes calls for that thread.
 
     std::mutex m_mutex; ///< Guards what follows.
     std::vector<RecordPointer> m_queue;
+    qint64 m_replacedBytes = 0; ///< Of the records that m_queue may have kept since it was last thinned out.
     VersionJumps m_jumps;
     RecordPointer m_latest; ///< The record with the latest timestamp that this node has stored.
     std::vector<std::function<void()>> m_waiting;

@@ -9,6 +9,8 @@
 #include "store/recordfields.h"
 #include "store/version.h"
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace nesoi
@@ -43,7 +45,7 @@ QJsonObject Suspects::blameFailure(const Record &application, bool isOutage)
         suspect = suspectOf(application, application.replaces.toMicroseconds());
     if (isOutage)
         m_suspects[path] = suspect;
-    if (const quint64 hash = hashOf(path, suspect.working); hash != 0 && hash == m_hashes[path].last())
+    if (const quint64 hash = hashOf(path, suspect.working); hash != 0 && hash == m_hashes[path].back().hash)
         return {};
     QJsonObject details = detailsOf(suspect, path);
     details[u"application"] = QString::fromLatin1(path.text());
@@ -82,17 +84,24 @@ void Suspects::noteChange(const ResourcePath &application)
 
 quint64 Suspects::hashOf(const ResourcePath &application, qint64 version) const
 {
-    return m_hashes.value(application).value(version);
+    const auto hashes = m_hashes.find(application);
+    if (hashes == m_hashes.end())
+        return 0;
+    const auto found = std::ranges::find(*hashes, version, &VersionHash::version);
+    return found == hashes->end() ? 0 : found->hash;
 }
 
 void Suspects::rememberHash(const Record &application)
 {
-    constexpr qsizetype maxVersions = 16;
-    QMap<qint64, quint64> &hashes = m_hashes[application.path()];
-    if (quint64 &hash = hashes[application.time.toMicroseconds()]; hash == 0)
-        hash = textHashOf(application.path(), application.body());
-    if (hashes.size() > maxVersions)
-        hashes.erase(hashes.cbegin());
+    constexpr size_t maxVersions = 16;
+    const qint64 version = application.time.toMicroseconds();
+    std::vector<VersionHash> &hashes = m_hashes[application.path()];
+    if (std::ranges::count(hashes, version, &VersionHash::version) > 0)
+        return;
+    if (hashes.size() == maxVersions)
+        hashes.erase(hashes.begin());
+    hashes.insert(std::ranges::lower_bound(hashes, version, {}, &VersionHash::version),
+                  {version, textHashOf(application.path(), application.body())});
 }
 
 Suspects::Suspect Suspects::suspectOf(const Record &application, qint64 working)

@@ -7,7 +7,8 @@
 
 #include <QHash>
 #include <QJsonObject>
-#include <QMap>
+
+#include <vector>
 
 namespace nesoi
 {
@@ -18,6 +19,9 @@ namespace nesoi
 
 /// The first bad change of each application. Later changes build on it and fail, too, but undoing them would not help.
 /// Times and versions are microseconds since 1970.
+///
+/// Memory: 150 to 400 bytes for a stored application that has had instances, and 500 bytes and the reason of its change
+/// once it was blamed.
 ///
 /// Threads: one.
 class Suspects
@@ -53,13 +57,18 @@ private:
         bool isRepaired = false;
     };
 
+    struct VersionHash {
+        qint64 version;
+        quint64 hash;
+    };
+
     void rememberHash(const Record &application);
     [[nodiscard]] static Suspect suspectOf(const Record &application, qint64 working);
     [[nodiscard]] QJsonObject detailsOf(const Suspect &suspect, const ResourcePath &application) const;
 
     const Store &m_store;
     QHash<ResourcePath, Suspect> m_suspects; ///< By application.
-    QHash<ResourcePath, QMap<qint64, quint64>> m_hashes; ///< For hashOf().
+    QHash<ResourcePath, std::vector<VersionHash>> m_hashes; ///< For hashOf(), ordered by version. None is empty.
 };
 
 } // namespace nesoi

@@ -3,8 +3,10 @@
 
 #include "rest/handlers/statuslisthandler.h"
 
+#include "http/workingmemory.h"
 #include "resource/statusrecords.h"
 #include "rest/handlers/instanceshandler.h"
+#include "rest/handlers/statustext.h"
 #include "rest/jsontext.h"
 #include "rest/streams/longpolls.h"
 #include "rest/writes/httpwrite.h"
@@ -14,11 +16,9 @@
 #include "store/recovery.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 
 #include <algorithm>
-#include <functional>
-#include <iterator>
+#include <memory>
 
 using namespace Qt::StringLiterals;
 
@@ -39,17 +39,24 @@ constexpr auto statusGapTexts = std::to_array<std::pair<const char *, const char
     {"permissions", "Your token may not read all resources."},
     {"limit", "There are more entries: raise the limit, or choose a path."},
     {"limit", "Of each service, the nodes keep only the last 100 crashed and the last 100 stopped instances."},
+    {"memory",
+     "This node has too little memory to keep track of all instances and entries. Delete hosts that name many "
+     "applications, or give all nodes more memory."},
 });
 
-struct StatusPage {
-    QByteArrayList entries;
+/// What a client has selected. It points into the StatusBoard::State, so it is valid only under its lock.
+struct StatusSelection {
+    std::vector<const StatusRow *> entries{};
+    std::vector<const StatusRow *> related{}; ///< For an application, the problems of the services of its instances.
+    std::vector<const UnhealthyInstance *> unhealthy{};
+    std::vector<QByteArrayView> failing{}; ///< For `used_in`: the services whose problems are listed, in order.
     std::array<qint64, statusSeverityNames.size()> counts{};
-    std::set<StatusGap> gaps;
-    InstanceCounts instances;
-    UnhealthyInstances unhealthy;
-    QJsonArray related{}; ///< For an application, the problems of the services of its instances.
-    std::optional<QJsonObject> uses{}; ///< The member `used_in`.
-    QStringList silentNodes{};
+    std::set<StatusGap> gaps{};
+};
+
+struct StatusPage {
+    StatusText::Lists lists;
+    QJsonObject members; ///< All others.
 };
 
 bool isInStatusScope(QByteArrayView path, QByteArrayView scope)
@@ -57,18 +64,17 @@ bool isInStatusScope(QByteArrayView path, QByteArrayView scope)
     return scope.size() == 1 || (path.startsWith(scope) && (path.size() == scope.size() || path[scope.size()] == '/'));
 }
 
-bool isOfService(const StatusEntry &entry)
+bool isOfService(const QByteArray &path)
 {
-    return entry.path.startsWith("/srv/") && entry.path.count('/') == 2;
+    return path.startsWith("/srv/") && path.count('/') == 2;
 }
 
 /// A client sees an entry if it may read the records from which that follows.
-bool maySeeEntry(const Token &token, const StatusEntry &entry)
+bool maySeeEntry(const Token &token, const QByteArray &path, const PackedEntry &entry)
 {
-    const auto allows
-        = [&](const char *part) { return token.rules.allows(Right::Read, QByteArray(entry.path + part)); };
-    if (isOfService(entry))
-        return token.rules.allowsReadingHosts(entry.path);
+    const auto allows = [&](const char *part) { return token.rules.allows(Right::Read, QByteArray(path + part)); };
+    if (isOfService(path))
+        return token.rules.allowsReadingHosts(path);
     switch (entry.type) {
     case StatusType::RolloutRunning:
     case StatusType::RolloutRolledBack:
@@ -77,11 +83,11 @@ bool maySeeEntry(const Token &token, const StatusEntry &entry)
     case StatusType::ProposalFailed:
         return allows("/rollout/proposal");
     case StatusType::EmergencyWrite:
-        return allows(entry.details.contains(u"rollout_state") ? "/rollout" : "");
+        return allows(entry.situation == StatusSituation::Urgent ? "/rollout" : "");
     case StatusType::TokenExpiring:
-        return allows("") || entry.path == "/tokens/" + token.name;
+        return allows("") || path == "/tokens/" + token.name;
     default:
-        return isInStatusScope(entry.path, "/cluster") || allows("");
+        return isInStatusScope(path, "/cluster") || allows("");
     }
 }
 
@@ -95,51 +101,113 @@ bool maySeeAllEntries(const AccessRules &rules, const QByteArray &scope)
         || (rules.allows(Right::Read, scope) && rules.allowsAllBelow(scope, Right::Read));
 }
 
-/// Returns those of a service or an application that the client may read.
-UnhealthyInstances selectUnhealthy(const StatusBoard::State &state, const Read &read)
+/// Returns 0 unless the instance runs the application.
+qint64 versionOn(const UnhealthyInstance &instance, const QByteArray &application)
 {
-    UnhealthyInstances found = state.unhealthy.value(read.statusOf);
-    if (read.statusOf.startsWith("/app/") && mayRead(read.access, read.statusOf)) {
-        const auto runsIt = [&read](const UnhealthyInstance &one) { return one.versions.contains(read.statusOf); };
+    const auto found = std::ranges::find(instance.versions, application, &VersionsOfInstance::value_type::first);
+    return found == instance.versions.end() ? 0 : found->second;
+}
+
+/// Returns those of a service or an application that the client may read.
+std::vector<const UnhealthyInstance *> selectUnhealthy(const StatusBoard::State &state, const Read &read)
+{
+    std::vector<const UnhealthyInstance *> found;
+    const bool isOfApplication = read.statusOf.startsWith("/app/") && mayRead(read.access, read.statusOf);
+    const auto addFrom = [&](const UnhealthyInstances &ofService) {
+        for (const UnhealthyInstance &one : ofService) {
+            if ((!isOfApplication || versionOn(one, read.statusOf) != 0) && mayRead(read.access, one.host))
+                found.push_back(&one);
+        }
+    };
+    if (isOfApplication) {
         for (const UnhealthyInstances &ofService : state.unhealthy)
-            std::ranges::copy_if(ofService, std::back_inserter(found), runsIt);
+            addFrom(ofService);
         std::ranges::sort(found, std::less(), &UnhealthyInstance::host);
+    } else if (const auto service = state.unhealthy.find(read.statusOf); service != state.unhealthy.end()) {
+        addFrom(*service);
     }
-    found.removeIf([&read](const UnhealthyInstance &one) { return !mayRead(read.access, one.host); });
     return found;
 }
 
-const QByteArray &textForReader(const StatusBoard::Row &row, const Read &read)
+std::vector<const StatusRow *> selectRelated(const StatusBoard::State &state, const Read &read)
 {
-    return row.related.isEmpty() || mayRead(read.access, row.related) ? row.text : row.textWithoutRelated;
-}
-
-QJsonArray selectRelated(const StatusBoard::State &state, const Read &read)
-{
-    QJsonArray related;
+    std::vector<const StatusRow *> related;
     if (!read.statusOf.startsWith("/app/") || !mayRead(read.access, read.statusOf))
         return related;
-    const auto used = state.services.find(read.statusOf);
     for (const auto &[key, row] : state.rows) {
-        const StatusEntry &entry = row.entry;
+        const auto &[type, path] = key;
+        if (traitsOf(type).severity == StatusSeverity::Info || std::ssize(related) >= read.selection.limit)
+            continue;
         const bool isRelated
-            = row.related == read.statusOf || (used != state.services.end() && used->second.contains(entry.path));
-        if (isRelated && traitsOf(entry.type).severity != StatusSeverity::Info && related.size() < read.selection.limit
-            && (!read.access || maySeeEntry(*read.access, entry)))
-            related.append(QJsonDocument::fromJson(textForReader(row, read)).object());
+            = row.related == read.statusOf || (isOfService(path) && state.uses.contains({read.statusOf, path}));
+        if (isRelated && (!read.access || maySeeEntry(*read.access, path, row.entry)))
+            related.push_back(&row);
     }
     return related;
 }
 
+StatusSelection selectEntries(const StatusBoard::State &state, const Read &read)
+{
+    StatusSelection selected{
+        .related = selectRelated(state, read), .unhealthy = selectUnhealthy(state, read), .gaps = state.gaps};
+    const bool seesAll = !read.access
+        || (maySeeAllEntries(read.access->rules, "/") && maySeeAllEntries(read.access->rules, "/policies"));
+    if (!seesAll && !maySeeAllEntries(read.access->rules, read.statusOf))
+        selected.gaps.insert(StatusGap::Permissions);
+    if (std::ssize(selected.unhealthy) > read.selection.limit) {
+        selected.gaps.insert(StatusGap::Limit);
+        selected.unhealthy.resize(size_t(read.selection.limit));
+    }
+    for (const auto &[key, row] : state.rows) {
+        const auto &[type, path] = key;
+        if (!isInStatusScope(path, read.statusOf) || (!seesAll && !maySeeEntry(*read.access, path, row.entry)))
+            continue;
+        const StatusSeverity severity = traitsOf(type).severity;
+        ++selected.counts.at(size_t(severity));
+        if (std::ssize(selected.entries) >= read.selection.limit) {
+            selected.gaps.insert(StatusGap::Limit);
+            continue;
+        }
+        selected.entries.push_back(&row);
+        if (read.listsUses && severity != StatusSeverity::Info && isOfService(path))
+            selected.failing.emplace_back(path);
+    }
+    std::sort(selected.failing.begin(), selected.failing.end());
+    return selected;
+}
+
+bool isFailingService(const StatusSelection &selected, QByteArrayView service)
+{
+    return std::binary_search(selected.failing.begin(), selected.failing.end(), service);
+}
+
+/// Returns how much memory a selection and its StatusPage need.
+qint64 sizeOfStatusPage(const StatusBoard::State &state, const Read &read, const StatusSelection &selected)
+{
+    qint64 bytes
+        = 80 * (std::ssize(selected.entries) + std::ssize(selected.related)) + 96 * std::ssize(selected.unhealthy);
+    if (!read.listsUses)
+        return bytes;
+    QByteArrayView last;
+    for (const auto &[application, service] : state.uses) {
+        if (std::exchange(last, application) != QByteArrayView(application))
+            bytes += 300 + 6 * application.size();
+        if (isFailingService(selected, service))
+            bytes += 50 + 6 * service.size();
+    }
+    return bytes;
+}
+
 /// Returns each application that has instances and that the client may read, with those of its services that fail.
-QJsonObject selectUses(const StatusBoard::State &state, const Read &read, const QSet<QByteArray> &failing)
+QJsonObject describeUsedIn(const StatusBoard::State &state, const Read &read, const StatusSelection &selected)
 {
     QJsonObject uses; // It takes keys quickly only in their order.
-    for (const auto &[application, services] : state.services) {
+    for (auto use = state.uses.begin(); use != state.uses.end();) {
+        const QByteArray &application = use->first;
         QJsonArray paths;
-        for (const QByteArray &service : services) {
-            if (failing.contains(service))
-                paths.append(QString::fromLatin1(service));
+        for (; use != state.uses.end() && use->first == application; ++use) {
+            if (isFailingService(selected, use->second))
+                paths.append(QString::fromLatin1(use->second));
         }
         if (mayRead(read.access, application))
             uses[QLatin1StringView(application)] = paths;
@@ -147,79 +215,47 @@ QJsonObject selectUses(const StatusBoard::State &state, const Read &read, const 
     return uses;
 }
 
-StatusPage selectEntries(const StatusBoard::State &state, const Read &read)
+QJsonObject describeInstanceCounts(const InstanceCounts &instances, const Record &application)
 {
-    StatusPage page{{}, {}, state.gaps, state.instances.value(read.statusOf), selectUnhealthy(state, read)};
-    page.related = selectRelated(state, read);
-    page.silentNodes = state.silentNodes;
-    const bool seesAll = !read.access
-        || (maySeeAllEntries(read.access->rules, "/") && maySeeAllEntries(read.access->rules, "/policies"));
-    if (!seesAll && !maySeeAllEntries(read.access->rules, read.statusOf))
-        page.gaps.insert(StatusGap::Permissions);
-    if (page.unhealthy.size() > read.selection.limit) {
-        page.gaps.insert(StatusGap::Limit);
-        page.unhealthy = page.unhealthy.first(read.selection.limit);
-    }
-    QSet<QByteArray> failing; // The services whose problems are listed.
-    for (const auto &[key, row] : state.rows) {
-        if (!isInStatusScope(row.entry.path, read.statusOf) || (!seesAll && !maySeeEntry(*read.access, row.entry)))
-            continue;
-        const StatusSeverity severity = traitsOf(row.entry.type).severity;
-        ++page.counts.at(size_t(severity));
-        if (page.entries.size() >= read.selection.limit) {
-            page.gaps.insert(StatusGap::Limit);
-            continue;
-        }
-        page.entries.append(textForReader(row, read));
-        if (read.listsUses && severity != StatusSeverity::Info && isOfService(row.entry))
-            failing.insert(row.entry.path);
-    }
-    if (read.listsUses)
-        page.uses = selectUses(state, read, failing);
-    return page;
+    const qint64 version = instances.total() > 0 ? instances.version : application.updatedAt().toMicroseconds();
+    QJsonObject numbers{{u"version"_s, QString::fromLatin1(momentText(version))},
+                        {u"total"_s, instances.total()},
+                        {u"current"_s, instances.current},
+                        {u"candidate"_s, instances.candidate},
+                        {u"refused"_s, instances.refused},
+                        {u"outdated"_s, instances.outdated}};
+    if (instances.unconfirmed > 0)
+        numbers[u"unconfirmed"] = instances.unconfirmed;
+    return numbers;
 }
 
 /// application: null unless the client has asked for one, and may read it.
-QByteArray printStatusPage(const StatusPage &page, const RecordPointer &application)
+StatusPage copyStatusPage(const StatusBoard::State &state, const Read &read, const StatusSelection &selected,
+                          const RecordPointer &application)
 {
+    StatusPage page;
+    const auto hidesRelated
+        = [&read](const StatusRow &row) { return !row.related.isEmpty() && !mayRead(read.access, row.related); };
+    page.lists.entries.reserve(selected.entries.size());
+    for (const StatusRow *row : selected.entries)
+        page.lists.addEntry(*row, hidesRelated(*row));
+    page.lists.related.reserve(selected.related.size());
+    for (const StatusRow *row : selected.related)
+        page.lists.addRelated(*row, hidesRelated(*row));
+    page.lists.unhealthy.reserve(selected.unhealthy.size());
+    for (const UnhealthyInstance *one : selected.unhealthy)
+        page.lists.addUnhealthy({one->host, one->detail, one->since, application ? versionOn(*one, read.statusOf) : 0});
+
     QJsonObject counts;
-    for (size_t severity = 0; severity < page.counts.size(); ++severity)
-        counts[QLatin1StringView(statusSeverityNames.at(severity))] = page.counts.at(severity);
-    const QJsonArray gaps = describeGaps(page.gaps, page.silentNodes);
-    QJsonObject object{
-        {u"complete"_s, gaps.isEmpty()}, {u"counts"_s, counts}, {u"entries"_s, QJsonArray()}, {u"incomplete"_s, gaps}};
-    if (application) {
-        const InstanceCounts &instances = page.instances;
-        const qint64 version = instances.total() > 0 ? instances.version : application->updatedAt().toMicroseconds();
-        QJsonObject numbers{{u"version"_s, QString::fromLatin1(momentText(version))},
-                            {u"total"_s, instances.total()},
-                            {u"current"_s, instances.current},
-                            {u"candidate"_s, instances.candidate},
-                            {u"refused"_s, instances.refused},
-                            {u"outdated"_s, instances.outdated}};
-        if (instances.unconfirmed > 0)
-            numbers[u"unconfirmed"] = instances.unconfirmed;
-        object[u"instances"] = numbers;
-    }
-    QJsonArray unhealthy;
-    for (const auto &[host, detail, since, versions] : page.unhealthy) {
-        QJsonObject instance{{u"host"_s, QString::fromLatin1(host)},
-                             {u"detail"_s, detail},
-                             {u"since"_s, QString::fromLatin1(momentText(since))}};
-        if (application)
-            instance[u"version"] = versions.value(application->path().text());
-        unhealthy.append(instance);
-    }
-    if (!unhealthy.isEmpty())
-        object[u"unhealthy"] = unhealthy;
-    if (!page.related.isEmpty())
-        object[u"related"] = page.related;
-    if (page.uses)
-        object[u"used_in"] = *page.uses;
-    QByteArray text = toText(object);
-    if (!page.entries.isEmpty()) // They are the first array.
-        text.insert(text.indexOf(']'), QByteArray('\n' + page.entries.join(",\n") + "\n  "));
-    return text;
+    for (size_t severity = 0; severity < selected.counts.size(); ++severity)
+        counts[QLatin1StringView(statusSeverityNames.at(severity))] = selected.counts.at(severity);
+    const QJsonArray gaps = describeGaps(selected.gaps, state.silentNodes);
+    page.members = {{u"complete"_s, gaps.isEmpty()}, {u"counts"_s, counts}, {u"incomplete"_s, gaps}};
+    if (application)
+        page.members[u"instances"] = describeInstanceCounts(state.instances.value(read.statusOf), *application);
+    if (read.listsUses)
+        page.members[u"used_in"] = describeUsedIn(state, read, selected);
+    return page;
 }
 
 /// Refuses the paths that can have no entry, because their empty list would look like good news.
@@ -269,12 +305,22 @@ Response evaluateStatus(const NodeContext &node, const Read &read)
 {
     if (read.instances)
         return evaluateInstances(node, read);
-    const StatusPage page = node.status->board().read([&](const auto &state) { return selectEntries(state, read); });
     const auto path = ResourcePath::fromKnownRecordText(read.statusOf);
     const bool hasInstances = path && path->kind() == ResourceKind::Application && mayRead(read.access, path->text());
-    Response response{.body = printStatusPage(page, hasInstances ? node.store.find(*path) : RecordPointer())};
-    response.entityTag = '"' + QByteArray::number(quint64(::qHash(response.body)), 16) + '"';
-    return answerConditions(read.conditions, response.entityTag).value_or(response);
+    const RecordPointer application = hasInstances ? node.store.find(*path) : RecordPointer();
+    MemoryReservation reservation(node.memory);
+    auto page = node.status->board().read([&](const StatusBoard::State &state) -> Result<StatusPage, Problem> {
+        const StatusSelection selected = selectEntries(state, read);
+        if (auto problem = reservation.growTo(sizeOfStatusPage(state, read, selected)))
+            return *std::move(problem);
+        return copyStatusPage(state, read, selected, application);
+    });
+    if (!page)
+        return Response::refusal(page.error());
+    const auto text = std::make_shared<const StatusText>(std::move(page->lists), std::move(page->members));
+    if (auto unchanged = answerConditions(read.conditions, text->entityTag()))
+        return *std::move(unchanged);
+    return StatusText::respond(text);
 }
 
 std::optional<Response> getStatus(const ApiCall &call)

@@ -149,6 +149,24 @@ class States(InstanceTest):
             self.node.put("/app/shop", {"config": "new"})
             self.assertNotEqual(waiting.result().json(), before.json())
 
+    def test_old_instances_are_listed_while_they_ignore_their_patches(self):
+        def ignoring():
+            return self.entries().get("patch-ignored", {}).get("details")
+
+        self.ask("admin", 201, "PUT", "/app/mail/config?format=yaml", b"a: 1\n")
+        version = self.ask("admin", 200, "PATCH", "/app/mail", {"for": {"eu": {"a": 2}, "m3": {"a": 3}}}).json()
+        using = {"/app/mail": version["updated_at"]}
+        self.serve("mail/m1", using=using, labels=["eu"], nesoi_sites=1, nesoi_budget=1)
+        self.serve("mail/m2", using=using, labels=["us"])
+        self.assertIsNone(ignoring())
+        self.serve("mail/m3", using=using)
+        self.serve("mail/m4", using=using, labels=["eu", "big"])
+        self.assertEqual(ignoring(), {"count": 2, "host": "/srv/mail/m3"})
+        self.ask("admin", 200, "PATCH", "/app/mail", {"for": {"m3": None}})
+        self.assertEqual(ignoring(), {"count": 1, "host": "/srv/mail/m4"})
+        self.serve("mail/m4", using=using)
+        self.assertIsNone(ignoring())
+
     def test_an_application_is_used_until_its_last_instance_has_stopped(self):
         def uses():
             return self.node.get("/status?used_in=true")["used_in"].get("/app/mail")
@@ -260,6 +278,16 @@ class Blame(InstanceTest):
         self.assertNotIn("related", self.node.get("/status?path=/app/mail"))
         self.assertEqual(self.node.get("/status?used_in=true")["used_in"], {"/app/shop": []})
         self.assertEqual(self.instances("/app/mail")["down"], [])
+
+    def test_a_revoked_token_does_not_tie_its_service_to_an_application_that_it_could_not_read(self):
+        self.add_token("other", {"/srv/other": "write"})
+        host = {"name": "o1", "endpoints": {}, "ttl": 2, "using": {"/app/mail": self.change(1)}}
+        self.ask("other", 201, "PUT", "/srv/other/o1", host)
+        self.ask("admin", 204, "DELETE", "/tokens/other")
+        for _ in range(2):
+            eventually("the host has expired", lambda: "service-down" in self.entries())
+            self.assertNotIn("related", self.node.get("/status?path=/app/mail"))
+            self.restart()
 
     def test_creating_an_application_is_untested_only_if_a_live_host_waits_for_it(self):
         self.node.put("/policies/new", {"covers": "/app/new*", "forbid_untested": True})
