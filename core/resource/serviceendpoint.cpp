@@ -3,8 +3,8 @@
 
 #include "resource/serviceendpoint.h"
 
-#include <QJsonDocument>
-#include <QJsonObject>
+#include "resource/scalars.h"
+
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -26,12 +26,15 @@ QByteArray encodeInvalidCharacters(const QString &text)
     return encoded.replace(encodedTwice, u"%"_s).toLatin1();
 }
 
-std::optional<ServiceEndpoint> parseServiceEndpoint(const QString &name, const QString &value)
+std::optional<ServiceEndpoint> parseServiceEndpoint(const Scalar &member)
 {
+    if (!member.isString)
+        return std::nullopt;
     // JDBC has several schemes, properties behind a semicolon, and for Oracle "@//".
     static const QRegularExpression form(u"\\A(?|(jdbc:[a-z0-9+.:-]+):@?//([^/?#;]*)[^/?#]*"
                                          "|(?:([a-z][a-z0-9+.:-]*)://)?([^/?#]*))([^?#]*)([^#]*)"_s,
                                          QRegularExpression::CaseInsensitiveOption);
+    const QString value = QString::fromUtf8(member.text);
     const QRegularExpressionMatch parts = form.match(value);
     const QByteArray scheme = parts.captured(1).toLatin1().toLower();
     const QString authority = parts.captured(2);
@@ -45,7 +48,7 @@ std::optional<ServiceEndpoint> parseServiceEndpoint(const QString &name, const Q
     if (!uri.isValid() || uri.host().isEmpty() || isOther)
         return std::nullopt;
     const int usualPort = scheme == "http" ? 80 : scheme == "https" ? 443 : 0;
-    return ServiceEndpoint{.name = name.toUtf8(),
+    return ServiceEndpoint{.name = member.key.toByteArray(),
                            .scheme = scheme,
                            .host = uri.host(QUrl::FullyEncoded).toLatin1(),
                            .address = address,
@@ -74,15 +77,27 @@ QByteArrayView endpointsTextOf(QByteArrayView hostText)
 
 std::vector<ServiceEndpoint> endpointsOf(QByteArrayView hostText)
 {
-    const QByteArrayView text = endpointsTextOf(hostText);
-    const QByteArrayView object = text.sliced(text.indexOf(':') + 1);
-    const QJsonObject values = QJsonDocument::fromJson(QByteArray::fromRawData(object.data(), object.size())).object();
     std::vector<ServiceEndpoint> endpoints;
-    for (auto value = values.begin(); value != values.end(); ++value) {
-        if (auto endpoint = parseServiceEndpoint(value.key(), value->toString()))
-            endpoints.push_back(*std::move(endpoint));
-    }
+    visitEndpoints(hostText, [&](const ServiceEndpoint &endpoint) { endpoints.push_back(endpoint); });
     return endpoints;
+}
+
+void visitEndpoints(QByteArrayView hostText, const std::function<void(const ServiceEndpoint &)> &visit)
+{
+    visitScalarsOfObject(hostText, "endpoints", [&](const Scalar &member) {
+        if (const auto endpoint = parseServiceEndpoint(member))
+            visit(*endpoint);
+    });
+}
+
+std::optional<ServiceEndpoint> findEndpoint(QByteArrayView hostText, QByteArrayView name)
+{
+    std::optional<ServiceEndpoint> endpoint;
+    visitScalarsOfObject(hostText, "endpoints", [&](const Scalar &member) {
+        if (member.key == name)
+            endpoint = parseServiceEndpoint(member);
+    });
+    return endpoint;
 }
 
 } // namespace nesoi

@@ -7,6 +7,8 @@
 #include <QByteArrayView>
 #include <QString>
 
+#include <functional>
+#include <optional>
 #include <vector>
 
 namespace nesoi
@@ -31,5 +33,9 @@ struct ServiceEndpoint {
 [[nodiscard]] QByteArrayView endpointsTextOf(QByteArrayView hostText);
 /// Reads the endpoints from a host's canonical text. Leaves out those that name no machine.
 [[nodiscard]] std::vector<ServiceEndpoint> endpointsOf(QByteArrayView hostText);
+/// Visits the same endpoints. This needs the memory for only one of them.
+void visitEndpoints(QByteArrayView hostText, const std::function<void(const ServiceEndpoint &)> &visit);
+/// Returns the one with this name, and parses no other.
+[[nodiscard]] std::optional<ServiceEndpoint> findEndpoint(QByteArrayView hostText, QByteArrayView name);
 
 } // namespace nesoi

@@ -44,80 +44,81 @@ qint64 endOfTtl(const Record &host)
 
 bool ExpiryIndex::put(const RecordPointer &host, qint64 renewedAt, qint64 now)
 {
-    const ResourcePath path = host->path();
-    auto known = m_hosts.find(path.text());
-    const bool wasDead = known != m_hosts.end() && known->isDead;
-    const bool isSameText = known != m_hosts.end() && repeatSameRefresh(*host, *known->record);
+    Host *known = find(host->pathText());
+    const bool wasDead = known && known->isDead;
+    const bool isSameText = known && repeatSameRefresh(*host, *known->record);
     const Lifetime life = isSameText ? Lifetime{known->ttl, known->reap} : lifetimeOf(host->body());
     if (!life.ttl) {
-        remove(path);
+        if (known)
+            remove(host->path());
         return wasDead && !host->isTombstone();
     }
-    Host next{.record = host, .ttl = *life.ttl, .reap = life.reap, .renewedAt = renewedAt};
+    Host next{.record = host, .ttl = *life.ttl, .reap = life.reap.value_or(0), .renewedAt = renewedAt};
     next.wasSeenAlive = next.diesAt() > now;
-    if (known == m_hosts.end()) {
+    if (!known) {
         next.isDead = !next.wasSeenAlive && isMarkedExpired(*host);
     } else if (wasDead && (!next.wasSeenAlive || isMarkedExpired(*host))) {
         next.isDead = true;
         next.lateAt = known->lateAt;
         next.isHeld = known->isHeld;
     }
-    if (known != m_hosts.end())
-        unschedule(path.text(), *known);
-    else
-        known = m_hosts.insert(path.text(), {});
-    *known = next;
-    schedule(known.key(), next); // Both share the text.
-    return wasDead && !next.isDead;
+    if (known) {
+        unschedule(*known);
+        *known = std::move(next);
+    } else {
+        known = &m_hosts.insert(Entry{std::move(next)}).first->host;
+    }
+    schedule(*known);
+    return wasDead && !known->isDead;
 }
 
 void ExpiryIndex::remove(const ResourcePath &host)
 {
-    const auto known = m_hosts.find(host.text());
+    const auto known = m_hosts.find(QByteArrayView(host.text()));
     if (known == m_hosts.end())
         return;
-    unschedule(host.text(), *known);
+    unschedule(known->host);
     m_hosts.erase(known);
 }
 
 std::vector<RecordPointer> ExpiryIndex::expire(qint64 now, size_t max, const NotBefore &notBefore)
 {
     std::vector<RecordPointer> died;
-    while (!m_deaths.empty() && m_deaths.begin()->first <= now) {
-        const auto host = m_hosts.find(m_deaths.begin()->second);
-        const bool hasWaited = host->lateAt != never;
+    while (!m_deaths.isEmpty() && m_deaths.begin()->at <= now) {
+        Host &host = *m_deaths.begin()->host;
+        const bool hasWaited = host.lateAt != never;
         if ((hasWaited ? died.size() / 5 : died.size()) >= max)
             break;
-        unschedule(host.key(), *host);
-        host->lateAt = notBefore && !hasWaited ? notBefore(*host->record) : never;
-        if (host->lateAt <= now) {
-            host->isDead = true;
-            host->lateAt = host->wasSeenAlive ? now : never;
-            died.push_back(host->record);
+        unschedule(host);
+        host.lateAt = notBefore && !hasWaited ? notBefore(*host.record) : never;
+        if (host.lateAt <= now) {
+            host.isDead = true;
+            host.lateAt = host.wasSeenAlive ? now : never;
+            died.push_back(host.record);
         }
-        schedule(host.key(), *host);
+        schedule(host);
     }
     return died;
 }
 
 RecordPointer ExpiryIndex::setHeld(const ResourcePath &host, bool isHeld)
 {
-    const auto known = m_hosts.find(host.text());
-    if (known == m_hosts.end() || !known->isDead || known->isHeld == isHeld)
+    Host *known = find(host.text());
+    if (!known || !known->isDead || known->isHeld == isHeld)
         return {};
-    unschedule(known.key(), *known);
+    unschedule(*known);
     known->isHeld = isHeld;
-    schedule(known.key(), *known);
+    schedule(*known);
     return known->record;
 }
 
 std::vector<RecordPointer> ExpiryIndex::toBeReaped(qint64 now, size_t max) const
 {
     std::vector<RecordPointer> records;
-    for (const auto &[at, text] : m_reaps) {
+    for (const auto &[at, host] : m_reaps) {
         if (at > now || records.size() == max)
             break;
-        records.push_back(m_hosts.constFind(text)->record);
+        records.push_back(host->record);
     }
     return records;
 }
@@ -125,83 +126,92 @@ std::vector<RecordPointer> ExpiryIndex::toBeReaped(qint64 now, size_t max) const
 std::optional<qint64> ExpiryIndex::next(qint64 now) const
 {
     std::optional<qint64> next;
-    if (!m_deaths.empty())
-        next = m_deaths.begin()->first;
-    if (const auto reap = m_reaps.lower_bound({now + 1, QByteArray()}); reap != m_reaps.end())
-        next = next ? std::min(*next, reap->first) : reap->first;
+    if (!m_deaths.isEmpty())
+        next = m_deaths.begin()->at;
+    const auto reap = m_reaps.partitionPoint([now](const Moment &moment) { return moment.at <= now; });
+    if (reap != m_reaps.end())
+        next = next ? std::min(*next, reap->at) : reap->at;
     return next;
 }
 
 void ExpiryIndex::correct(const RenewedAt &renewedAt)
 {
-    for (auto host = m_hosts.begin(); host != m_hosts.end(); ++host)
-        advance(host.key(), *host, renewedAt(*host->record));
+    for (const Entry &entry : m_hosts)
+        advance(entry.host, renewedAt(*entry.host.record));
 }
 
 void ExpiryIndex::correct(const RecordPointer &host, qint64 renewedAt)
 {
-    const auto known = m_hosts.find(host->pathText().toByteArray());
-    if (known == m_hosts.end() || known->record->version() != host->version())
+    Host *known = find(host->pathText());
+    if (!known || known->record->version() != host->version())
         return;
     known->record = host;
-    advance(known.key(), *known, renewedAt);
+    advance(*known, renewedAt);
 }
 
 bool ExpiryIndex::isDead(const ResourcePath &host) const
 {
-    const auto known = m_hosts.constFind(host.text());
-    return known != m_hosts.constEnd() && known->isDead;
+    const Host *known = find(host.text());
+    return known && known->isDead;
 }
 
 bool ExpiryIndex::isHeld(const ResourcePath &host) const
 {
-    const auto known = m_hosts.constFind(host.text());
-    return known != m_hosts.constEnd() && known->isHeld;
+    const Host *known = find(host.text());
+    return known && known->isHeld;
 }
 
 std::optional<qint64> ExpiryIndex::diedAt(const ResourcePath &host) const
 {
-    const auto known = m_hosts.constFind(host.text());
-    return known != m_hosts.constEnd() && known->isDead ? std::optional(known->endsAt()) : std::nullopt;
+    const Host *known = find(host.text());
+    return known && known->isDead ? std::optional(known->endsAt()) : std::nullopt;
 }
 
 std::vector<RecordPointer> ExpiryIndex::dead(const QByteArray &prefix) const
 {
     std::vector<RecordPointer> records;
-    for (auto path = m_dead.lower_bound(prefix); path != m_dead.end() && path->startsWith(prefix); ++path)
-        records.push_back(m_hosts.constFind(*path)->record);
+    auto host
+        = m_dead.partitionPoint([&](const Host *one) { return one->record->pathText() < QByteArrayView(prefix); });
+    for (; host != m_dead.end() && (*host)->record->pathText().startsWith(prefix); ++host)
+        records.push_back((*host)->record);
     return records;
 }
 
+ExpiryIndex::Host *ExpiryIndex::find(QByteArrayView path) const
+{
+    const auto known = m_hosts.find(path);
+    return known == m_hosts.end() ? nullptr : &known->host;
+}
+
 /// Makes a host's renewal earlier, but never later.
-void ExpiryIndex::advance(const QByteArray &path, Host &host, qint64 renewedAt)
+void ExpiryIndex::advance(Host &host, qint64 renewedAt)
 {
     if (renewedAt >= host.renewedAt)
         return;
-    unschedule(path, host);
+    unschedule(host);
     host.wasSeenAlive = host.wasSeenAlive && renewedAt + host.ttl > host.renewedAt;
     host.renewedAt = renewedAt;
-    schedule(path, host);
+    schedule(host);
 }
 
-void ExpiryIndex::schedule(const QByteArray &path, const Host &host)
+void ExpiryIndex::schedule(Host &host)
 {
     if (host.isDead)
-        m_dead.insert(path);
+        m_dead.insert(&host);
     else
-        m_deaths.emplace(host.endsAt(), path);
-    if (host.isDead && host.reap && !host.isHeld)
-        m_reaps.emplace(host.diesAt() + *host.reap, path);
+        m_deaths.insert({host.endsAt(), &host});
+    if (host.isDead && host.reap > 0 && !host.isHeld)
+        m_reaps.insert({host.diesAt() + host.reap, &host});
 }
 
-void ExpiryIndex::unschedule(const QByteArray &path, const Host &host)
+void ExpiryIndex::unschedule(Host &host)
 {
     if (host.isDead)
-        m_dead.erase(path);
+        m_dead.erase(&host);
     else
-        m_deaths.erase({host.endsAt(), path});
-    if (host.isDead && host.reap)
-        m_reaps.erase({host.diesAt() + *host.reap, path});
+        m_deaths.erase(Moment{host.endsAt(), &host});
+    if (host.isDead && host.reap > 0 && !host.isHeld)
+        m_reaps.erase(Moment{host.diesAt() + host.reap, &host});
 }
 
 } // namespace nesoi

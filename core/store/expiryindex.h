@@ -3,16 +3,14 @@
 
 #pragma once
 
+#include "store/chunkedset.h"
 #include "store/record.h"
-
-#include <QHash>
 
 #include <algorithm>
 #include <functional>
 #include <limits>
 #include <optional>
-#include <set>
-#include <utility>
+#include <unordered_set>
 #include <vector>
 
 namespace nesoi
@@ -32,10 +30,17 @@ struct Lifetime {
 
 /// The hosts that have a ttl, ordered by the time at which they expire. All operations take O(log n).
 ///
+/// Memory: about 110 bytes for each host with a ttl, and 10 more for a dead one.
+///
 /// All times are microseconds of the caller's steady clock. Not thread-safe.
 class ExpiryIndex
 {
 public:
+    ExpiryIndex() = default;
+    // It cannot be copied, because its members point to each other.
+    ExpiryIndex(ExpiryIndex &&) = default;
+    ExpiryIndex &operator=(ExpiryIndex &&) = default;
+
     /// Adds or replaces a host's current record, which may be a tombstone. renewedAt: when the host was last updated;
     /// the caller computes it from the record's time. Returns whether the host was dead and is alive again (revived).
     /// If the new record has already expired, the host is alive until the next expire(), which reports its death.
@@ -72,8 +77,8 @@ public:
     [[nodiscard]] std::optional<qint64> diedAt(const ResourcePath &host) const;
     /// Returns the dead hosts whose paths have this prefix, ordered by the bytes of their paths.
     [[nodiscard]] std::vector<RecordPointer> dead(const QByteArray &prefix = {}) const;
-    [[nodiscard]] qsizetype deadCount() const { return std::ssize(m_dead); }
-    [[nodiscard]] qsizetype size() const { return m_hosts.size(); }
+    [[nodiscard]] qsizetype deadCount() const { return qsizetype(m_dead.size()); }
+    [[nodiscard]] qsizetype size() const { return std::ssize(m_hosts); }
 
 private:
     static constexpr qint64 never = std::numeric_limits<qint64>::min();
@@ -81,7 +86,7 @@ private:
     struct Host {
         RecordPointer record;
         qint64 ttl;
-        std::optional<qint64> reap;
+        qint64 reap; ///< 0: never.
         qint64 renewedAt;
         /// While it is alive, the time to which its death is postponed. Afterwards, when it was found dead.
         qint64 lateAt = never;
@@ -92,16 +97,44 @@ private:
         [[nodiscard]] qint64 diesAt() const { return renewedAt + ttl; }
         [[nodiscard]] qint64 endsAt() const { return std::max(diesAt(), lateAt); }
     };
-    using Moments = std::set<std::pair<qint64, QByteArray>>; ///< Each with the text of the host's path.
+    /// Its record may only be replaced by one with the same path, which is the key.
+    struct Entry {
+        mutable Host host;
+    };
+    /// Hashes and compares entries and the texts of paths.
+    struct ByPath {
+        using is_transparent = void; // NOLINT(readability-identifier-naming): what std::unordered_set asks for.
 
-    void advance(const QByteArray &path, Host &host, qint64 renewedAt);
-    void schedule(const QByteArray &path, const Host &host);
-    void unschedule(const QByteArray &path, const Host &host);
+        static QByteArrayView keyOf(QByteArrayView path) { return path; }
+        static QByteArrayView keyOf(const Entry &entry) { return entry.host.record->pathText(); }
+        size_t operator()(const auto &one) const { return qHash(keyOf(one), QHashSeed::globalSeed()); }
+        bool operator()(const auto &one, const auto &other) const { return keyOf(one) == keyOf(other); }
+    };
+    struct PathOrder {
+        bool operator()(const Host *one, const Host *other) const
+        {
+            return one->record->pathText() < other->record->pathText();
+        }
+    };
+    struct Moment {
+        qint64 at;
+        Host *host;
 
-    QHash<QByteArray, Host> m_hosts; ///< By the text of the path.
-    Moments m_deaths; ///< When each live host dies.
-    std::set<QByteArray> m_dead;
-    Moments m_reaps; ///< When each dead host should be deleted.
+        bool operator<(const Moment &other) const
+        {
+            return at == other.at ? PathOrder()(host, other.host) : at < other.at;
+        }
+    };
+
+    [[nodiscard]] Host *find(QByteArrayView path) const;
+    void advance(Host &host, qint64 renewedAt);
+    void schedule(Host &host);
+    void unschedule(Host &host);
+
+    std::unordered_set<Entry, ByPath, ByPath> m_hosts;
+    ChunkedSet<Moment> m_deaths; ///< When each live host dies.
+    ChunkedSet<const Host *, PathOrder> m_dead;
+    ChunkedSet<Moment> m_reaps; ///< When each dead host should be deleted.
 };
 
 } // namespace nesoi

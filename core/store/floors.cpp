@@ -10,6 +10,7 @@
 #include "resource/statusrecords.h"
 #include "resource/token.h"
 #include "store/absence.h"
+#include "store/hash128.h"
 #include "store/keepalive.h"
 
 #include <QRegularExpression>
@@ -32,16 +33,23 @@ constexpr qint64 maxDeathPauseUs = 5'000'000;
 /// The record outlasts a hold by this time. A new leader may still take the held hosts for alive.
 constexpr qint64 holdRecordGraceUs = 2 * maxDeathPauseUs;
 
-/// Returns "ADDRESS:PORT" for the endpoints of a host, except for those that each machine has for itself.
-QByteArrayList exclusiveAddressesOf(QByteArrayView hostText)
+quint64 hashForClaims(QByteArrayView text)
+{
+    Hash128 hash;
+    hash.absorb(text);
+    return hash.result().low;
+}
+
+/// Returns the hashes of "ADDRESS:PORT" for the endpoints of a host, except for those that each machine has for itself.
+std::vector<quint64> exclusiveAddressesOf(QByteArrayView hostText)
 {
     static const QRegularExpression loopback(
         QStringLiteral(R"(\A((::ffff:)?127\.[\d.]+|::1?|0\.0\.0\.0|(.+\.)?localhost\.?)\z)"));
-    QByteArrayList addresses;
-    for (const ServiceEndpoint &endpoint : endpointsOf(hostText)) {
+    std::vector<quint64> addresses;
+    visitEndpoints(hostText, [&](const ServiceEndpoint &endpoint) {
         if (endpoint.port != 0 && !QString::fromLatin1(endpoint.host).contains(loopback))
-            addresses.append(endpoint.hostAndPort());
-    }
+            addresses.push_back(hashForClaims(endpoint.hostAndPort()));
+    });
     return addresses;
 }
 
@@ -131,9 +139,10 @@ void Floors::readPolicies()
     const auto hasFloor = [](const RecordPointer &policy) { return !topLevelMember(policy->body(), "floor").isNull(); };
     if (m_services.isEmpty() && std::ranges::none_of(m_store.members(ResourcePath::policies(), {}).records, hasFloor))
         return;
-    for (const ServiceSummary &summary : m_store.services({}).services) {
-        const ResourcePath path = *ResourcePath::services().member(summary.name);
-        if (m_services.contains(path) || floorOf(m_store, path) > 0)
+    ResourcePath path = ResourcePath::services();
+    for (RecordQueue hosts = m_store.hostsOfServices({}).first; !hosts.isEmpty();) {
+        const ResourcePath previous = std::exchange(path, hosts.takeFirst()->path().collection());
+        if (path != previous && (m_services.contains(path) || floorOf(m_store, path) > 0))
             m_noted.try_emplace(path);
     }
 }
@@ -143,8 +152,9 @@ void Floors::noteChangedTokens()
     if (m_changedTokens.isEmpty())
         return;
     for (const auto &[servicePath, service] : m_services.asKeyValueRange()) {
-        for (const auto &[path, host] : service.hosts.asKeyValueRange()) {
-            if (host.diedAt != never && m_changedTokens.contains(tokenNameOf(host.record->client()).toByteArray()))
+        for (const auto &[path, host] : service.hosts) {
+            const RecordPointer dead = host.diedAt == never ? RecordPointer() : m_store.find(path);
+            if (dead && m_changedTokens.contains(tokenNameOf(dead->client()).toByteArray()))
                 m_noted[servicePath].push_back(path);
         }
     }
@@ -160,8 +170,9 @@ void Floors::noteCorrectedOrigins()
     m_claims.clear();
     m_claimsFrom = unknown;
     for (const auto &[path, service] : m_services.asKeyValueRange()) {
-        for (const auto &[hostPath, host] : service.hosts.asKeyValueRange()) {
-            if (host.registeredAt != m_store.originOf(*host.record).registeredAt)
+        for (const auto &[hostPath, host] : service.hosts) {
+            const RecordPointer record = m_store.findIncludingTombstone(hostPath);
+            if (record && host.registeredAt != m_store.originOf(*record).registeredAt)
                 m_noted[path].push_back(hostPath);
         }
     }
@@ -184,8 +195,10 @@ void Floors::settleService(const ResourcePath &path, std::vector<ResourcePath> h
     const std::optional<Hold> hold = service.chooseHold(storedHold(path), now.cluster);
     const bool holdsFailing = hold && service.isBelow(*hold, now.cluster, 2);
     // A review finds the addresses that other services have taken.
-    if (hold != service.hold || holdsFailing != service.holdsFailing || (hold && now.steady >= m_nextReview))
-        hosts.insert(hosts.end(), service.hosts.keyBegin(), service.hosts.keyEnd());
+    if (hold != service.hold || holdsFailing != service.holdsFailing || (hold && now.steady >= m_nextReview)) {
+        for (const auto &[host, counted] : service.hosts)
+            hosts.push_back(host);
+    }
     service.hold = hold;
     service.holdsFailing = holdsFailing;
     if (hold)
@@ -213,7 +226,7 @@ std::optional<Floors::Host> Floors::examine(const ResourcePath &path, Now now) c
         return std::nullopt;
     const RecordPointer report = m_store.find(path.part(ResourceKind::Health));
     const bool hasReport = report && isNewerThanHost(*report, record);
-    Host host{record, m_store.originOf(*record).registeredAt};
+    Host host{.registeredAt = m_store.originOf(*record).registeredAt};
     if (record->isTombstone()) {
         host.presence = Presence::Restarting;
         return hasReport && reportsPlannedRestart(report->body()) ? std::optional(host) : std::nullopt;
@@ -222,6 +235,8 @@ std::optional<Floors::Host> Floors::examine(const ResourcePath &path, Now now) c
         const QByteArray refusal(findTokenRefusal(m_store, *record));
         host.presence = hasReport && reportsFailure(report->body()) ? Presence::Failing : Presence::Silent;
         host.diedAt = *diedAt - now.steady + now.cluster;
+        host.updatedAt = record->updatedAt();
+        host.ttlEndsAt = endOfTtl(*record);
         host.hasLapsedToken = refusal == "expired" || refusal == "rotated";
         host.addresses = exclusiveAddressesOf(record->body());
     }
@@ -230,13 +245,14 @@ std::optional<Floors::Host> Floors::examine(const ResourcePath &path, Now now) c
 
 bool Floors::shouldHold(const Service &service, const ResourcePath &path, qint64 now) const
 {
-    const auto host = service.hosts.constFind(path);
-    if (!service.hold || host == service.hosts.constEnd() || !host->hasDiedIn(*service.hold, now))
+    const auto found = service.hold ? service.hosts.find(path) : service.hosts.end();
+    const Host *host = found == service.hosts.end() ? nullptr : &found->second;
+    if (!host || !host->hasDiedIn(*service.hold, now))
         return false;
-    const auto isTaken = [&](const QByteArray &address) {
+    const auto isTaken = [&](quint64 address) {
         const auto claim = m_claims.constFind(address);
-        return claim != m_claims.constEnd() && claim->second != path.collection().text()
-            && claim->first > endOfTtl(*host->record);
+        return claim != m_claims.constEnd() && claim->second != hashForClaims(path.collection().text())
+            && claim->first > host->ttlEndsAt;
     };
     if (std::ranges::any_of(host->addresses, isTaken))
         return false;
@@ -244,7 +260,7 @@ bool Floors::shouldHold(const Service &service, const ResourcePath &path, qint64
         return service.holdsFailing;
     // A crash loop must not fill the list during a hold.
     const qint64 start = host->registeredAt.toMicroseconds();
-    return host->hasLapsedToken || start < service.hold->since || endOfTtl(*host->record) - start > recentExpiryUs;
+    return host->hasLapsedToken || start < service.hold->since || host->ttlEndsAt - start > recentExpiryUs;
 }
 
 void Floors::readClaims(qint64 from)
@@ -265,8 +281,8 @@ void Floors::noteClaims(const Record &host)
     if (host.changedAt.toMicroseconds() < m_claimsFrom)
         return;
     const HostOrigin origin = m_store.originOf(host);
-    const std::pair claim(origin.endpointsAt.toMicroseconds(), host.path().collection().text());
-    for (const QByteArray &address : exclusiveAddressesOf(origin.endpoints)) {
+    const std::pair claim(origin.endpointsAt.toMicroseconds(), hashForClaims(host.path().collection().text()));
+    for (const quint64 address : exclusiveAddressesOf(origin.endpoints)) {
         if (auto &latest = m_claims[address]; claim.first > latest.first)
             latest = claim;
     }
@@ -302,17 +318,18 @@ bool Floors::Host::hasDiedIn(const Hold &hold, qint64 now) const
 
 void Floors::Service::replace(const ResourcePath &path, const std::optional<Host> &host)
 {
-    const Host before = hosts.take(path);
+    auto known = hosts.extract(path);
+    const Host before = known ? std::move(known.mapped()) : Host();
     if (auto &times = before.hasLapsedToken ? lapses : deaths; before.diedAt != never)
         times.erase(std::ranges::lower_bound(times, before.diedAt));
     restarting -= before.presence == Presence::Restarting ? 1 : 0;
     if (!host)
         return;
-    hosts.insert(path, *host);
+    hosts.emplace(path, *host);
     if (auto &times = host->hasLapsedToken ? lapses : deaths; host->diedAt != never)
         times.insert(std::ranges::upper_bound(times, host->diedAt), host->diedAt);
     restarting += host->presence == Presence::Restarting ? 1 : 0;
-    const bool arrivesDead = !before.record && host->diedAt != never;
+    const bool arrivesDead = known.empty() && host->diedAt != never;
     limit.size = std::max(limit.size, arrivesDead ? unknown : present());
 }
 
@@ -330,12 +347,12 @@ bool Floors::Service::isBelow(const Hold &candidate, qint64 now, int divisor) co
 qint64 Floors::Service::measureSize(const Hold &candidate, qint64 now) const
 {
     std::vector<std::pair<HybridTime, bool>> events; // With whether a life ends.
-    for (const Host &host : hosts) {
+    for (const auto &[path, host] : hosts) {
         const bool hasDied = host.hasDiedIn(candidate, now);
         if (hasDied || host.diedAt == never)
             events.emplace_back(host.registeredAt, false);
         if (hasDied)
-            events.emplace_back(host.record->updatedAt(), true);
+            events.emplace_back(host.updatedAt, true);
     }
     std::ranges::sort(events);
     qint64 alive = 0;
@@ -384,7 +401,7 @@ Floors::Hold Floors::holdToStore(const Service &service) const
 {
     const Hold own = service.hold.value_or(Hold());
     Hold hold = own;
-    for (const auto &[path, counted] : service.hosts.asKeyValueRange()) {
+    for (const auto &[path, counted] : service.hosts) {
         const RecordPointer host = counted.diedAt >= own.since - recentExpiryUs ? m_store.find(path) : RecordPointer();
         if (host && !isKeptAlive(*host) && endOfTtl(*host) < own.from)
             hold.from = std::min(hold.from, endOfTtl(*host) - floorReviewUs); // Clocks round.

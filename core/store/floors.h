@@ -34,6 +34,9 @@ namespace nesoi
 /// Each node begins and ends a hold by itself. But the hosts do not show whether a floor has been broken without a
 /// pause, so the leader keeps a Hold record for the nodes that start later.
 ///
+/// Memory: a service with a floor needs about 300 bytes, and each of its hosts 170 bytes and its path. During a hold,
+/// each endpoint of any new host needs up to 50 bytes.
+///
 /// Not thread-safe.
 class Floors
 {
@@ -77,19 +80,22 @@ private:
         bool operator==(const Hold &) const = default;
     };
     enum class Presence : quint8 { Alive, Restarting, Silent, Failing };
+    /// It has no RecordPointer, which would keep a copy in memory after the next heartbeat.
     struct Host {
-        RecordPointer record; ///< A tombstone while it is Restarting.
-        HybridTime registeredAt;
+        HybridTime registeredAt{};
         Presence presence = Presence::Alive;
-        qint64 diedAt = never;
         bool hasLapsedToken = false; ///< It has died because its token has expired or was rotated.
-        QByteArrayList addresses{}; ///< Empty unless it is dead.
+        // Only of a dead host:
+        qint64 diedAt = never;
+        HybridTime updatedAt{};
+        qint64 ttlEndsAt = 0;
+        std::vector<quint64> addresses{}; ///< Their hashes.
 
         [[nodiscard]] bool hasDiedIn(const Hold &hold, qint64 now) const;
     };
     struct Service {
         int percent = 0;
-        QHash<ResourcePath, Host> hosts; ///< None is out of service.
+        std::map<ResourcePath, Host> hosts; ///< None is out of service. A QHash needs 4 KiB even for one host.
         std::vector<qint64> lapses; ///< When the hosts with lapsed tokens have died, sorted.
         std::vector<qint64> deaths; ///< The same for the other dead hosts.
         qint64 restarting = 0;
@@ -100,7 +106,7 @@ private:
         qint64 pausedUntil = never;
 
         void replace(const ResourcePath &path, const std::optional<Host> &host);
-        [[nodiscard]] qint64 present() const { return hosts.size() - std::ssize(deaths) - std::ssize(lapses); }
+        [[nodiscard]] qint64 present() const { return std::ssize(hosts) - std::ssize(deaths) - std::ssize(lapses); }
         /// divisor: 2 compares with half the floor.
         [[nodiscard]] bool isBelow(const Hold &candidate, qint64 now, int divisor = 1) const;
         [[nodiscard]] qint64 measureSize(const Hold &candidate, qint64 now) const;
@@ -127,8 +133,9 @@ private:
     /// The services that have a hold or its record, and when they last had a hold, by the steady clock.
     std::map<ResourcePath, qint64> m_lastHeld;
     QSet<QByteArray> m_changedTokens; ///< Their names, since the last review.
-    /// For each address and port, the latest HostOrigin::endpointsAt and its service. It is kept only during holds.
-    QHash<QByteArray, std::pair<qint64, QByteArray>> m_claims;
+    /// For each address and port, the latest HostOrigin::endpointsAt and its service. Addresses and services are
+    /// hashed. It is kept only during holds.
+    QHash<quint64, std::pair<qint64, quint64>> m_claims;
     qint64 m_claimsFrom = unknown; ///< m_claims lacks the earlier ones.
     quint64 m_originCorrections = 0; ///< Store::originCorrections() at the last review.
     qint64 m_nextReview = never;

@@ -39,13 +39,20 @@ void HostOrigins::note(const Record &seen, const Record &current)
         origin.endpointsAt = std::min(origin.endpointsAt, other.endpointsAt);
     if (!supersedes(seen, current) && origin != of(current))
         ++m_corrections;
+    if (!(supersedes(seen, current) ? seen : current).isTombstone())
+        origin.endpoints = QByteArray(); // They are those of the current record.
     m_origins.insert(seen.path(), origin);
 }
 
 HostOrigin HostOrigins::of(const Record &current) const
 {
     const auto found = m_origins.constFind(current.path());
-    return found == m_origins.constEnd() ? originIn(current) : *found;
+    if (found == m_origins.constEnd())
+        return originIn(current);
+    HostOrigin origin = *found;
+    if (!current.isTombstone())
+        origin.endpoints = originIn(current).endpoints;
+    return origin;
 }
 
 } // namespace nesoi

@@ -20,7 +20,10 @@ struct HostOrigin {
     bool operator==(const HostOrigin &) const = default;
 };
 
-/// The HostOrigin of each host. Only a host with several versions needs memory. Not thread-safe.
+/// The HostOrigin of each host. Not thread-safe.
+///
+/// Memory: only a host with several versions needs some, about 130 bytes and its path. A deleted one also needs up to
+/// 1 KiB for the text of its endpoints.
 class HostOrigins
 {
 public:

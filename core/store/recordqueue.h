@@ -18,6 +18,7 @@ class RecordQueue
 {
 public:
     using Chunk = QList<RecordPointer>;
+    static constexpr qsizetype chunkSize = 254; ///< With the head of a QList, these are 2 KiB.
 
     RecordQueue() = default;
     explicit RecordQueue(const std::vector<RecordPointer> &records) { append(Chunk(records.begin(), records.end())); }
@@ -27,9 +28,17 @@ public:
         if (!chunk.isEmpty())
             m_chunks.append(chunk);
     }
+    void append(const RecordPointer &record)
+    {
+        if (m_chunks.isEmpty() || m_chunks.constLast().size() >= chunkSize)
+            m_chunks.emplaceBack();
+        m_chunks.last().append(record);
+    }
     [[nodiscard]] bool isEmpty() const { return m_chunks.isEmpty(); }
     /// The queue must not be empty.
     [[nodiscard]] const RecordPointer &first() const { return m_chunks.constFirst().at(m_position); }
+    /// The queue must not be empty.
+    [[nodiscard]] const RecordPointer &last() const { return m_chunks.constLast().constLast(); }
     /// The queue must not be empty.
     RecordPointer takeFirst()
     {

@@ -14,7 +14,7 @@
 namespace nesoi
 {
 
-/// A sorted set of records that needs about ten bytes per record; a std::set needs 48. It consists of sorted vectors of
+/// A sorted set of records that needs 8 to 16 bytes per record; a std::set needs 48. It consists of sorted vectors of
 /// at most chunkSize pointers. KeyOf: returns the sort key of a Record (a byte view). A look-up takes O(log n), an
 /// insertion moves at most one chunk.
 ///
@@ -22,7 +22,7 @@ namespace nesoi
 template <auto KeyOf>
 class SortedRecords
 {
-    static constexpr qsizetype chunkSize = 256;
+    static constexpr qsizetype chunkSize = RecordQueue::chunkSize;
     using Chunk = RecordQueue::Chunk;
 
 public:
@@ -132,6 +132,8 @@ public:
         chunk.removeAt(place.m_at);
         if (chunk.empty())
             m_chunks.erase(std::next(m_chunks.begin(), static_cast<ptrdiff_t>(place.m_chunk)));
+        else if (chunk.size() < chunk.capacity() / 4)
+            chunk.squeeze();
         --m_size;
     }
 
