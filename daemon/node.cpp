@@ -5,9 +5,11 @@
 
 #include "access/peersecurity.h"
 #include "backup/backupservice.h"
+#include "cachesizes.h"
 #include "cgrouplimits.h"
 #include "clocks.h"
 #include "discovery/dnsserver.h"
+#include "discovery/hostlists.h"
 #include "discovery/hosttable.h"
 #include "discovery/missingservices.h"
 #include "gossip/changecounter.h"
@@ -35,7 +37,6 @@
 #include "rest/access/tokenindex.h"
 #include "rest/consul/consulcache.h"
 #include "rest/handlers/collectionhandler.h"
-#include "rest/handlers/prometheustargets.h"
 #include "rest/largerequests.h"
 #include "rest/nodecontext.h"
 #include "rest/restapi.h"
@@ -440,35 +441,38 @@ struct BackgroundParts {
 
 /// Publishes commits and the deaths of hosts in their order.
 struct FeedParts {
-    FeedParts(HostParts &hosts, BackgroundParts &background)
-        : changes(hosts.liveness, {&hosts.services, &hosts.missing, &background.hooks, &background.status, &events})
+    FeedParts(HostParts &hosts, BackgroundParts &background, const CacheSizes &sizes)
+        : events(QByteArray::number(QRandomGenerator::system()->generate64(), 36), EventBuffer::usualMaxEvents,
+                 sizes.events)
+        , changes(hosts.liveness, {&hosts.services, &hosts.missing, &background.hooks, &background.status, &events})
         , expiry(changes, hosts.liveness)
     {
     }
 
-    EventBuffer events{QByteArray::number(QRandomGenerator::system()->generate64(), 36)};
+    EventBuffer events;
     ChangeFeed changes;
     ExpiryThread expiry;
 };
 
 /// The data in the forms in which clients read it.
 struct ViewParts {
-    ViewParts(const Store &store, const ServiceIndex &services)
-        : consul(store, services)
-        , prometheus(store, services)
+    ViewParts(const Store &store, const ServiceIndex &services, const CacheSizes &sizes)
+        : representations(steadyMicroseconds, sizes.representations)
+        , hostLists(store, services, sizes.hostLists)
+        , consul(store, services, hostLists, sizes.consul)
     {
         unusedCheck.callOnTimeout([this] {
             consul.dropUnused();
-            prometheus.dropUnused();
+            hostLists.dropUnused();
         });
         unusedCheck.start(unusedViewInterval);
     }
     [[nodiscard]] std::optional<QString> listenForDns(const Options &options, const Store &store, HostParts &hosts,
                                                       const GossipService &gossip);
 
-    RepresentationCache representations{steadyMicroseconds};
+    RepresentationCache representations;
+    HostLists hostLists;
     ConsulCache consul;
-    HostTables<PrometheusHost> prometheus;
     QTimer unusedCheck;
     std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
 };
@@ -603,8 +607,9 @@ void Node::Private::join()
         return checkCandidate(*context, candidate, isNewInstance);
     };
     background.emplace(options, keys, port, data, *cluster, *hosts, check);
-    feed.emplace(*hosts, *background);
-    views.emplace(data.store, hosts->services);
+    const CacheSizes sizes(data.memory.measure().limit);
+    feed.emplace(*hosts, *background, sizes);
+    views.emplace(data.store, hosts->services, sizes);
 }
 
 void Node::Private::startThreads()
@@ -687,7 +692,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .schemaChecker = &cluster->schemaChecker,
                                                         .largeRequests = port.largeRequests.get(),
                                                         .consul = &views->consul,
-                                                        .prometheus = &views->prometheus,
+                                                        .hostLists = &views->hostLists,
                                                         .secretKeyService = &cluster->secretKeys,
                                                         .status = &background->status,
                                                         .backups = background->backups.get(),

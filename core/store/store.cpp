@@ -74,14 +74,11 @@ QByteArray selectionTag(const ResourcePath &collection, std::span<const RecordPo
     return hash.entityTag();
 }
 
-QByteArray servicesTag(std::span<const ServiceSummary> services, bool more)
+QByteArray servicesTag(RecordQueue hosts, bool more)
 {
     CollectionHash hash;
-    for (const ServiceSummary &service : services) {
-        const QByteArray collection = ResourcePath::services().text() + '/' + service.name + '/';
-        for (const QByteArray &host : service.hosts)
-            hash.add(collection + host);
-    }
+    while (!hosts.isEmpty())
+        hash.add(hosts.takeFirst()->pathText());
     if (more)
         hash.add(cutMark);
     return hash.entityTag();
@@ -247,30 +244,29 @@ std::vector<RecordQueue> Store::snapshot(RecordQueue *tombstones) const
 
 Services Store::services(const Selection &selection) const
 {
-    Services services;
-    std::vector<RecordPointer> hosts; // Names are copied after the lock was released.
-    {
-        const std::shared_lock lock(m_mutex);
-        const Collections &all = collectionsOf(Kind::Host);
-        const QByteArray root = ResourcePath::services().text() + '/';
-        services.more = walk(
-            selection, all.end(), [&](const QByteArray &name) { return all.lower_bound(root + name); },
-            [&](auto place) { return QByteArrayView(place->first).sliced(root.size()); },
-            [&](auto place) {
-                for (const RecordPointer &host : place->second.members)
-                    hosts.push_back(host);
-            });
-    }
-    QByteArrayView current;
-    for (const RecordPointer &host : hosts) {
-        if (const QByteArrayView service = collectionText(host->pathText()); service != current) {
-            services.services.push_back({service.sliced(service.lastIndexOf('/') + 1).toByteArray(), {}});
-            current = service;
-        }
+    auto [hosts, more] = hostsOfServices(selection);
+    Services services{.services = {}, .more = more, .entityTag = nesoi::servicesTag(hosts, more)};
+    while (!hosts.isEmpty()) {
+        const RecordPointer host = hosts.takeFirst();
+        const QByteArrayView name = ResourcePath::services().keyOf(collectionText(host->pathText()));
+        if (services.services.empty() || services.services.back().name != name)
+            services.services.push_back({name.toByteArray(), {}});
         services.services.back().hosts.push_back(host->name().toByteArray());
     }
-    services.entityTag = nesoi::servicesTag(services.services, services.more);
     return services;
+}
+
+std::pair<RecordQueue, bool> Store::hostsOfServices(const Selection &selection) const
+{
+    RecordQueue hosts;
+    const std::shared_lock lock(m_mutex);
+    const Collections &all = collectionsOf(Kind::Host);
+    const QByteArray root = ResourcePath::services().text() + '/';
+    const bool more = walk(
+        selection, all.end(), [&](const QByteArray &name) { return all.lower_bound(root + name); },
+        [&](auto place) { return QByteArrayView(place->first).sliced(root.size()); },
+        [&](auto place) { place->second.members.appendTo(hosts); });
+    return {std::move(hosts), more};
 }
 
 QByteArray Store::servicesTag() const

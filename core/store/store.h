@@ -110,13 +110,16 @@ struct Services {
     QByteArray entityTag;
 };
 
-/// Returns the entity tag of some services. more: there are services after these.
-[[nodiscard]] QByteArray servicesTag(std::span<const ServiceSummary> services, bool more);
+/// Returns the entity tag of a list of services with these hosts. more: there are services after these.
+[[nodiscard]] QByteArray servicesTag(RecordQueue hosts, bool more);
 
 /// The node's whole state in memory: the newest record of each path (last writer wins), including deletions.
 ///
 /// Threads: const functions may be called from any thread, the others from one thread at a time (the Writer). A shared
 /// lock is held during each look-up. Returned records are reference-counted and stay valid afterwards.
+///
+/// Memory: besides the records, about 30 bytes for each of them, 260 bytes and the path for each collection, and 190
+/// bytes and twice the name for each service.
 ///
 /// Invariants:
 ///  1. A path has one current record. Once a record is replaced, no reader sees it again.
@@ -162,6 +165,8 @@ public:
 
     /// Returns the services that have hosts.
     [[nodiscard]] Services services(const Selection &selection) const;
+    /// Returns the hosts of these services in the same order, without a look at each of them, and Services::more.
+    [[nodiscard]] std::pair<RecordQueue, bool> hostsOfServices(const Selection &selection) const;
     [[nodiscard]] QByteArray servicesTag() const;
     /// Looks up the name of a service by the rules of DNS.
     [[nodiscard]] ServiceNames::Match matchService(QByteArrayView name) const;

@@ -4,57 +4,49 @@
 #include "discovery/consulservice.h"
 
 #include "common/api/instances/hostattributes.h"
-#include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
-
-#include <algorithm>
-#include <utility>
-#include <vector>
+#include "resource/scalars.h"
 
 namespace nesoi
 {
 
-namespace
+std::optional<ServiceEndpoint> consulEndpointOf(QByteArrayView hostText)
 {
-
-/// Returns an array or object of a host with strings in place of its scalars. Consul's clients accept nothing else.
-ConfigValue consulTextsIn(const ConfigValue &host, const char *name, ConfigValue::Type type)
-{
-    using Type = ConfigValue::Type;
-    ConfigValue texts{type};
-    if (const ConfigValue *member = host.find(name); member && member->type == type) {
-        for (const ConfigValue &child : member->children) {
-            if (child.type == Type::String || child.type == Type::Number || child.type == Type::Boolean)
-                texts.children.push_back({.type = Type::String, .text = child.text, .key = child.key});
-        }
-    }
-    return texts;
+    if (auto http = findEndpoint(hostText, "http"); http && http->port != 0)
+        return http;
+    std::optional<ServiceEndpoint> first;
+    visitEndpoints(hostText, [&](const ServiceEndpoint &endpoint) {
+        if (!first && endpoint.port != 0)
+            first = endpoint;
+    });
+    return first;
 }
 
-} // namespace
-
-std::optional<ConsulService> consulServiceOf(QByteArrayView hostText)
+void visitConsulTags(QByteArrayView hostText, const std::function<void(QByteArrayView tag)> &visit)
 {
-    std::vector<ServiceEndpoint> endpoints = endpointsOf(hostText);
-    std::erase_if(endpoints, [](const ServiceEndpoint &endpoint) { return endpoint.port == 0; });
-    if (endpoints.empty())
-        return std::nullopt;
-    const auto http = std::ranges::find(endpoints, QByteArray("http"), &ServiceEndpoint::name);
-    ConsulService service{.endpoint = http == endpoints.end() ? endpoints.front() : *http};
-    ConfigValue host;
-    if (hostText.contains("\n  \"tags\": [") || hostText.contains("\n  \"meta\": {")) {
-        if (auto parsed = parseStrictJson(asStd(hostText)))
-            host = *std::move(parsed);
-    }
-    for (const ConfigValue &tag : consulTextsIn(host, "tags", ConfigValue::Type::Array).children)
-        service.tags.append(toByteArray(tag.text));
-    ConfigValue meta = consulTextsIn(host, "meta", ConfigValue::Type::Object);
-    if (service.endpoint.scheme == "https" && !meta.find("secure")) // Without it, Spring speaks plain HTTP.
-        meta.set("secure", ConfigValue::string("true"));
-    if (topLevelMember(hostText, host_attribute::held) == QByteArrayView("true"))
-        meta.set(host_attribute::held, ConfigValue::string("true"));
-    service.meta = toByteArray(printCompact(meta));
-    return service;
+    visitScalarsOfArray(hostText, "tags", [&](const Scalar &tag) { visit(tag.text); });
+}
+
+QByteArray printConsulMeta(QByteArrayView hostText, const ServiceEndpoint &endpoint)
+{
+    const QByteArrayView heldKey(host_attribute::held);
+    const bool isHeld = topLevelMember(hostText, heldKey) == QByteArrayView("true");
+    bool lacksHeld = isHeld;
+    bool lacksSecure = endpoint.scheme == "https"; // Without it, Spring speaks plain HTTP.
+    QByteArray out = "{";
+    const auto add = [&](QByteArrayView key, QByteArrayView text) {
+        out.append(out.size() > 1 ? "," : "").append(jsonString(key)).append(':').append(jsonString(text));
+        lacksHeld = lacksHeld && key != heldKey;
+        lacksSecure = lacksSecure && key != QByteArrayView("secure");
+    };
+    visitScalarsOfObject(hostText, "meta", [&](const Scalar &member) {
+        add(member.key, isHeld && member.key == heldKey ? QByteArrayView("true") : member.text);
+    });
+    if (lacksSecure)
+        add("secure", "true");
+    if (lacksHeld)
+        add(heldKey, "true");
+    return out.append('}');
 }
 
 } // namespace nesoi

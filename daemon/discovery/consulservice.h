@@ -6,9 +6,9 @@
 #include "resource/serviceendpoint.h"
 
 #include <QByteArray>
-#include <QByteArrayList>
 #include <QByteArrayView>
 
+#include <functional>
 #include <optional>
 
 namespace nesoi
@@ -17,14 +17,12 @@ namespace nesoi
 /// The name of the only datacenter. It is Consul's default, so clients that name one mostly name this one.
 inline constexpr QByteArrayView consulDatacenter("dc1");
 
-/// What Consul's clients see of a host, over HTTP and in DNS.
-struct ConsulService {
-    ServiceEndpoint endpoint; ///< It has a port.
-    QByteArrayList tags{};
-    QByteArray meta{}; ///< A JSON object of strings.
-};
+// What Consul's clients see of a host, over HTTP and in DNS. hostText: its canonical text.
 
-/// Reads a host's canonical text. Returns nothing if the host has no endpoint with a port.
-[[nodiscard]] std::optional<ConsulService> consulServiceOf(QByteArrayView hostText);
+/// Returns an endpoint that has a port, or nothing. Without one, the host is not shown.
+[[nodiscard]] std::optional<ServiceEndpoint> consulEndpointOf(QByteArrayView hostText);
+void visitConsulTags(QByteArrayView hostText, const std::function<void(QByteArrayView tag)> &visit);
+/// Returns a JSON object of strings. Consul's clients accept nothing else.
+[[nodiscard]] QByteArray printConsulMeta(QByteArrayView hostText, const ServiceEndpoint &endpoint);
 
 } // namespace nesoi

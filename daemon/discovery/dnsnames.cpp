@@ -25,9 +25,6 @@ using dns::Type;
 namespace
 {
 
-/// The type of a record that only says that its name has others below it.
-constexpr Type hasNamesBelowType = Type::Any;
-
 /// Returns whether clients should keep using a master that is not in service. That needs a floor, and a fixed master of
 /// which only the heartbeats are missing. An elected one would have stepped down.
 bool mayStillBeMaster(const Store &store, const Record &master)
@@ -80,9 +77,48 @@ bool hasDotInLabel(const QByteArrayList &labels)
     return std::ranges::any_of(labels, [](const QByteArray &label) { return label.contains('.'); });
 }
 
-QByteArray keyWithLabel(const QByteArray &hostLabel, const QByteArray &key)
+/// The key of a machine is empty. That of a port is "_ENDPOINT_PROTOCOL".
+DnsRecordSets::Host ownRecordsOf(const Record &host)
 {
-    return hostLabel + '/' + key;
+    DnsRecordSets::Host records(host.name(), host.changedAt);
+    QSet<QByteArray> labels; // If two endpoints differ only in case, the first one has the label.
+    visitEndpoints(host.body(), [&](const ServiceEndpoint &endpoint) {
+        const std::optional<DnsRecord> machine = machineRecord(endpoint);
+        if (!machine)
+            return;
+        records.addTarget(*machine, endpoint.port);
+        records.addKey({});
+        const QByteArray label = '_' + endpoint.name.toLower();
+        const bool isFirst = !labels.contains(label);
+        if (label.sliced(1) != endpoint.name) // The name in lower case is the last of them.
+            labels.insert(label);
+        if (!isFirst || endpoint.port == 0)
+            return;
+        records.addKey(QByteArray(label + "_tcp"));
+        if (endpoint.scheme != "http" && endpoint.scheme != "https" && endpoint.scheme != "tcp")
+            records.addKey(QByteArray(label + "_udp"));
+    });
+    for (const QByteArrayView label : preferableLabelsOf(host))
+        records.addLabel(label.toByteArray().toLower());
+    return records;
+}
+
+/// The keys are the tags, and an empty one.
+DnsRecordSets::Host consulRecordsOf(const Record &host)
+{
+    DnsRecordSets::Host records(host.name(), host.changedAt);
+    const std::optional<ServiceEndpoint> endpoint = consulEndpointOf(host.body());
+    const std::optional<DnsRecord> machine = endpoint ? machineRecord(*endpoint) : std::nullopt;
+    if (!machine)
+        return records;
+    records.addTarget(*machine, endpoint->port);
+    records.addKey({});
+    visitConsulTags(host.body(), [&](QByteArrayView spelling) {
+        // Traefik's long settings are tags, too. Records for them would only cost memory.
+        if (const QByteArray tag = spelling.toByteArray().toLower(); !tag.contains('=') && encodeDnsName(tag))
+            records.addKey(tag);
+    });
+    return records;
 }
 
 } // namespace
@@ -96,7 +132,6 @@ DnsNames::DnsNames(const Store &store, const ServiceIndex &index, const QByteArr
     , m_addresses(*encodeDnsName("addr." + domain))
     , m_server(*encodeDnsName("ns." + domain))
     , m_soa(DnsRecord::soa(m_server, *encodeDnsName("hostmaster." + domain)))
-    , m_random(std::random_device()())
 {
 }
 
@@ -149,17 +184,16 @@ std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &lab
                                                        Lookup &lookup)
 {
     const auto [service, hasNamesBelow] = match(labels, lookup);
-    const auto [machines, key] = chooseSets(service, choice, {}, lookup);
+    const Set machines = chooseSet(service, choice, {}, lookup);
     Records records;
     for (const Type type : {Type::A, Type::Aaaa})
-        pick(machines, key, type, lookup, records);
-    Records alias;
-    if (records.empty() && machines.count(key, Type::Cname) == 1)
-        pick(machines, key, Type::Cname, lookup, alias);
+        pick(machines, type, lookup, records);
+    Records alias = records.empty() ? pick(machines, Type::Cname, 2) : Records();
+    if (alias.size() > 1)
+        alias.clear();
     if (labels.size() >= 3 && isProtocolLabel(labels[1])) {
-        const auto [ports, portKey]
-            = chooseSets(match(labels.mid(2), lookup).service, choice, labels[0] + labels[1], lookup);
-        pick(ports, portKey, Type::Srv, lookup, records);
+        const Set ports = chooseSet(match(labels.mid(2), lookup).service, choice, labels[0] + labels[1], lookup);
+        pick(ports, Type::Srv, lookup, records);
     }
     if (records.empty())
         records = std::move(alias);
@@ -168,21 +202,15 @@ std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &lab
     return exists ? std::optional(std::move(records)) : std::nullopt;
 }
 
-/// Returns where the records for a key of ownRecordsOf() are, and their key there. The result is the same for all
-/// types. Otherwise a client would get the IPv6 addresses of other sites if its own site has only IPv4.
-/// The next call may change the sets.
-std::pair<const DnsRecordSets &, QByteArray> DnsNames::chooseSets(const QByteArray &service, const Choice &choice,
-                                                                  const QByteArray &key, Lookup &lookup)
+/// Returns the set for a key of ownRecordsOf(). The result is the same for all types. Otherwise a client would get the
+/// IPv6 addresses of other sites if its own site has only IPv4.
+DnsNames::Set DnsNames::chooseSet(const QByteArray &service, const Choice &choice, const QByteArray &key,
+                                  Lookup &lookup)
 {
-    if (!choice.preferredLabel.isEmpty()) {
-        const DnsRecordSets &sets = recordsWithLabel(service, choice.preferredLabel, lookup);
-        const QByteArray labelledKey = keyWithLabel(choice.preferredLabel, key);
-        for (const Type type : {Type::A, Type::Aaaa, Type::Cname, Type::Srv}) {
-            if (sets.count(labelledKey, type) > 0)
-                return {sets, labelledKey};
-        }
-    }
-    return {recordsOf(service, choice.view, lookup), key};
+    Set set{recordsOf(service, choice.view, lookup), key, choice.preferredLabel};
+    if (!set.label.isEmpty() && pick(set, Type::Srv, 1).empty())
+        set.label.clear();
+    return set;
 }
 
 /// labels: those before the domain.
@@ -220,15 +248,15 @@ std::optional<DnsNames::Records> DnsNames::findConsulName(QByteArrayList labels,
 std::optional<DnsNames::Records> DnsNames::findInstances(const QByteArray &service, const QByteArray &tag,
                                                          Lookup &lookup)
 {
-    const DnsRecordSets &sets = recordsOf(service, View::Consul, lookup);
+    const Set set{recordsOf(service, View::Consul, lookup), tag};
     Records records;
     for (const Type type : {Type::A, Type::Aaaa})
-        pick(sets, tag, type, lookup, records);
+        pick(set, type, lookup, records);
     if (records.empty() && lookup.type != Type::Srv)
-        sets.pick(tag, Type::Cname, 1, m_random, records);
+        records = pick(set, Type::Cname, 1);
     else
-        pick(sets, tag, Type::Srv, lookup, records);
-    const bool exists = !records.empty() || sets.count(tag, hasNamesBelowType) > 0;
+        pick(set, Type::Srv, lookup, records);
+    const bool exists = !records.empty() || set.sets.hasKeysBelow(tag);
     return exists ? std::optional(std::move(records)) : std::nullopt;
 }
 
@@ -243,135 +271,74 @@ ServiceNames::Match DnsNames::match(const QByteArrayList &labels, Lookup &lookup
     return found;
 }
 
-void DnsNames::pick(const DnsRecordSets &sets, const QByteArray &key, Type type, const Lookup &lookup, Records &records)
+DnsNames::Records DnsNames::pick(const Set &set, Type type, size_t max)
 {
-    sets.pick(key, type, lookup.type == type || lookup.type == Type::Any ? lookup.maxRecords : 1, m_random, records);
+    Records records;
+    for (DnsTarget &target : set.sets.pick({set.key, type, set.label}, max, m_context))
+        records.push_back(type == Type::Srv ? portRecord(target) : std::move(target.machine));
+    return records;
 }
 
-/// name: of a service; may be empty.
+/// Appends as many records as the look-up needs.
+void DnsNames::pick(const Set &set, Type type, const Lookup &lookup, Records &records)
+{
+    Records more = pick(set, type, lookup.type == type || lookup.type == Type::Any ? lookup.maxRecords : 1);
+    std::ranges::move(more, std::back_inserter(records));
+}
+
+/// name: of a service; may be empty. Returns no records if they are not up to date yet.
 const DnsRecordSets &DnsNames::recordsOf(const QByteArray &name, View view, Lookup &lookup)
 {
-    constexpr qsizetype hostsAtOnce = 16;
     static const DnsRecordSets none;
     if (name.isEmpty())
         return none;
     auto found = m_services.find({name, view});
     if (found == m_services.end())
-        found = m_services.emplace(std::pair(name, view), Service{HostFollower(m_store, m_index, name)}).first;
+        found = m_services.emplace(std::pair(name, view), Service{HostFollower(m_index, name)}).first;
     Service &service = found->second;
     service.isUsed = true;
+    DnsRecordSets &records = service.records;
     if (view == View::Master) {
-        const RecordPointer host = m_index.masterOf(name, ServiceIndex::Scope::InService);
-        const RecordPointer lost = host ? RecordPointer() : m_index.masterOf(name, ServiceIndex::Scope::All);
-        if (lost && mayStillBeMaster(m_store, *lost))
-            lookup.isWithheld = true;
-        const QByteArray master = host
-            ? host->name().toByteArray() + ' ' + QByteArray::number(host->changedAt.toMicroseconds())
-            : QByteArray();
-        if (std::exchange(service.master, master) != master)
-            service.records.put({}, host ? ownRecordsOf(*host) : DnsRecordSets::Contribution(), m_random);
-        return service.records;
+        updateMaster(name, records, lookup);
+        return records;
     }
-    const auto apply = [&](const HostFollower::Update &update) {
-        DnsRecordSets::Contribution records;
-        if (update.record && update.state.isAlive && !update.state.hasMaintenance)
-            records = view == View::Consul ? consulRecordsOf(*update.record)
-                : view == View::Labels     ? labelledRecordsOf(*update.record, service.labels)
-                                           : ownRecordsOf(*update.record);
-        service.records.put(update.host, records, m_random);
+    const auto update = [&](const ServiceIndex::Host &host) -> qsizetype {
+        const bool isHeld = host.standIn && !m_store.maintenanceOf(host.standIn->path());
+        const Record *listed = host.isInService ? host.record.data() : isHeld ? host.standIn.data() : nullptr;
+        if (listed && records.has(host.name, listed->changedAt))
+            return 0;
+        records.remove(host.name);
+        if (!listed)
+            return 0;
+        records.insert(view == View::Consul ? consulRecordsOf(*listed) : ownRecordsOf(*listed));
+        return listed->body().size();
     };
-    if (!service.follower.advance(hostsAtOnce, apply))
-        lookup.isUnfinished = true;
-    return service.records;
+    qsizetype budget = 8 * 1024;
+    if (service.follower.advance(budget, {std::ref(update), std::bind_front(&DnsRecordSets::removeBetween, &records)}))
+        return records;
+    lookup.isUnfinished = true;
+    return none;
 }
 
-/// Returns sets that include the records of a label, and are valid until the next call. Only common labels that clients
-/// ask for are kept, because the records of all labels would need many times the memory of the hosts.
-const DnsRecordSets &DnsNames::recordsWithLabel(const QByteArray &name, const QByteArray &label, Lookup &lookup)
+void DnsNames::updateMaster(const QByteArray &name, DnsRecordSets &records, Lookup &lookup) const
 {
-    constexpr qsizetype maxHostsOfRareLabel = 8;
-    if (std::optional<RecordQueue> hosts = m_index.fewWithLabel(name, label, maxHostsOfRareLabel)) {
-        m_rareLabel = {};
-        while (!hosts->isEmpty()) {
-            const RecordPointer host = hosts->takeFirst();
-            m_rareLabel.put(host->name().toByteArray(), labelledRecordsOf(*host, {label}), m_random);
-        }
-        return m_rareLabel;
-    }
-    const std::pair key(name, View::Labels);
-    const auto found = m_services.find(key);
-    if (auto labels = found == m_services.end() ? QSet<QByteArray>() : found->second.labels; !labels.contains(label)) {
-        labels.insert(label);
-        m_services.erase(key);
-        m_services.emplace(key, Service{.follower = HostFollower(m_store, m_index, name), .labels = labels});
-    }
-    return recordsOf(name, View::Labels, lookup);
+    const RecordPointer host = m_index.masterOf(name, ServiceIndex::Scope::InService);
+    const RecordPointer lost = host ? RecordPointer() : m_index.masterOf(name, ServiceIndex::Scope::All);
+    if (lost && mayStillBeMaster(m_store, *lost))
+        lookup.isWithheld = true;
+    if (host && records.has(host->name(), host->changedAt))
+        return;
+    records.removeBetween({}, {});
+    if (host)
+        records.insert(ownRecordsOf(*host));
 }
 
-/// The key of a machine is empty. That of a port is "_ENDPOINT_PROTOCOL".
-DnsRecordSets::Contribution DnsNames::ownRecordsOf(const Record &host) const
+DnsRecord DnsNames::portRecord(const DnsTarget &target) const
 {
-    DnsRecordSets::Contribution records;
-    QSet<QByteArray> labels; // If two endpoints differ only in case, the first one has the label.
-    for (const ServiceEndpoint &endpoint : endpointsOf(host.body())) {
-        const std::optional<DnsRecord> machine = machineRecord(endpoint);
-        if (!machine)
-            continue;
-        records.emplace_back(QByteArray(), *machine);
-        const QByteArray label = '_' + endpoint.name.toLower();
-        const bool isFirst = !labels.contains(label);
-        labels.insert(label);
-        if (!isFirst || endpoint.port == 0)
-            continue;
-        const DnsRecord port = portRecord(endpoint, *machine);
-        records.emplace_back(label + "_tcp", port);
-        if (endpoint.scheme != "http" && endpoint.scheme != "https" && endpoint.scheme != "tcp")
-            records.emplace_back(label + "_udp", port);
-    }
-    return records;
-}
-
-/// Returns ownRecordsOf() once for each of these labels that the host has.
-DnsRecordSets::Contribution DnsNames::labelledRecordsOf(const Record &host, const QSet<QByteArray> &labels) const
-{
-    DnsRecordSets::Contribution records;
-    for (const QByteArrayView spelling : preferableLabelsOf(host)) {
-        const QByteArray label = spelling.toByteArray().toLower();
-        if (!labels.contains(label))
-            continue;
-        for (const auto &[key, record] : ownRecordsOf(host))
-            records.emplace_back(keyWithLabel(label, key), record);
-    }
-    return records;
-}
-
-/// The keys are the tags, and an empty one.
-DnsRecordSets::Contribution DnsNames::consulRecordsOf(const Record &host) const
-{
-    const std::optional<ConsulService> service = consulServiceOf(host.body());
-    const std::optional<DnsRecord> machine = service ? machineRecord(service->endpoint) : std::nullopt;
-    if (!machine)
-        return {};
-    const DnsRecord port = portRecord(service->endpoint, *machine);
-    DnsRecordSets::Contribution records{{{}, *machine}, {{}, port}};
-    for (const QByteArray &spelling : service->tags) {
-        // Traefik's long settings are tags, too. Records for them would only cost memory.
-        if (spelling.contains('=') || !encodeDnsName(spelling))
-            continue;
-        const QByteArray tag = spelling.toLower();
-        records.emplace_back(tag, *machine);
-        records.emplace_back(tag, port);
-        for (qsizetype dot = tag.indexOf('.'); dot >= 0; dot = tag.indexOf('.', dot + 1))
-            records.emplace_back(tag.sliced(dot + 1), DnsRecord{hasNamesBelowType, {}});
-    }
-    return records;
-}
-
-DnsRecord DnsNames::portRecord(const ServiceEndpoint &endpoint, const DnsRecord &machine) const
-{
+    const DnsRecord &machine = target.machine;
     if (machine.type == Type::Cname)
-        return DnsRecord::service(endpoint.port, machine.target);
-    return DnsRecord::service(endpoint.port, char(2 * machine.data.size()) + machine.data.toHex() + m_addresses);
+        return DnsRecord::service(target.port, machine.target);
+    return DnsRecord::service(target.port, char(2 * machine.data.size()) + machine.data.toHex() + m_addresses);
 }
 
 } // namespace nesoi

@@ -12,19 +12,15 @@
 #include <QByteArray>
 #include <QByteArrayList>
 #include <QHostAddress>
-#include <QSet>
 
 #include <functional>
 #include <map>
 #include <optional>
-#include <random>
 #include <utility>
 #include <vector>
 
 namespace nesoi
 {
-
-struct ServiceEndpoint;
 
 /// Finds the records of the names in the domain:
 ///
@@ -42,6 +38,10 @@ struct ServiceEndpoint;
 /// record of its name (RFC 2181), except that Consul's names also have SRV records.
 ///
 /// It keeps the records of each service that was asked for lately, and applies the changes of its hosts to them.
+///
+/// Memory: each of the three views of a service needs about 500 bytes besides its DnsRecordSets. In the view of the
+/// hosts, an endpoint has up to three keys. In Consul's view, a host has one target, one key and one for each tag.
+/// Questions about other names need none.
 ///
 /// Threads: one.
 class DnsNames
@@ -78,37 +78,35 @@ public:
     void dropUnused();
 
 private:
-    enum class View : quint8 { Hosts, Master, Labels, Consul };
+    enum class View : quint8 { Hosts, Master, Consul };
     /// The hosts that the end of a name asks for.
     struct Choice {
         View view;
         QByteArray preferredLabel{}; ///< A label of hosts, in lower case; may be empty.
     };
+    struct Set {
+        const DnsRecordSets &sets;
+        QByteArray key;
+        QByteArray label{}; ///< As in DnsRecordSets::Question.
+    };
     struct Service {
         HostFollower follower;
         DnsRecordSets records{};
-        QByteArray master{}; ///< With View::Master: the name and the version of the host that `records` has.
-        QSet<QByteArray> labels{}; ///< With View::Labels: those that `records` has, in lower case.
         bool isUsed = true;
     };
 
     [[nodiscard]] std::optional<Records> findService(const QByteArrayList &labels, const Choice &choice,
                                                      Lookup &lookup);
-    [[nodiscard]] std::pair<const DnsRecordSets &, QByteArray>
-    chooseSets(const QByteArray &service, const Choice &choice, const QByteArray &key, Lookup &lookup);
+    [[nodiscard]] Set chooseSet(const QByteArray &service, const Choice &choice, const QByteArray &key, Lookup &lookup);
     [[nodiscard]] std::optional<Records> findConsulName(QByteArrayList labels, Lookup &lookup);
     [[nodiscard]] std::optional<Records> findInstances(const QByteArray &service, const QByteArray &tag,
                                                        Lookup &lookup);
     [[nodiscard]] ServiceNames::Match match(const QByteArrayList &labels, Lookup &lookup) const;
-    void pick(const DnsRecordSets &sets, const QByteArray &key, dns::Type type, const Lookup &lookup, Records &records);
+    [[nodiscard]] Records pick(const Set &set, dns::Type type, size_t max);
+    void pick(const Set &set, dns::Type type, const Lookup &lookup, Records &records);
     [[nodiscard]] const DnsRecordSets &recordsOf(const QByteArray &name, View view, Lookup &lookup);
-    [[nodiscard]] const DnsRecordSets &recordsWithLabel(const QByteArray &name, const QByteArray &label,
-                                                        Lookup &lookup);
-    [[nodiscard]] DnsRecordSets::Contribution ownRecordsOf(const Record &host) const;
-    [[nodiscard]] DnsRecordSets::Contribution labelledRecordsOf(const Record &host,
-                                                                const QSet<QByteArray> &labels) const;
-    [[nodiscard]] DnsRecordSets::Contribution consulRecordsOf(const Record &host) const;
-    [[nodiscard]] DnsRecord portRecord(const ServiceEndpoint &endpoint, const DnsRecord &machine) const;
+    void updateMaster(const QByteArray &name, DnsRecordSets &records, Lookup &lookup) const;
+    [[nodiscard]] DnsRecord portRecord(const DnsTarget &target) const;
 
     const Store &m_store;
     const ServiceIndex &m_index;
@@ -120,8 +118,7 @@ private:
     const QByteArray m_server; ///< ns.DOMAIN
     const DnsRecord m_soa;
     std::map<std::pair<QByteArray, View>, Service> m_services;
-    DnsRecordSets m_rareLabel; ///< The last result of recordsWithLabel() for a label that few hosts have.
-    std::minstd_rand m_random;
+    DnsRecordSets::Context m_context;
 };
 
 } // namespace nesoi

@@ -4,52 +4,124 @@
 #pragma once
 
 #include "discovery/dnsmessage.h"
+#include "store/chunkedset.h"
+#include "store/hybridclock.h"
 
 #include <QByteArray>
-#include <QHash>
+#include <QByteArrayView>
+#include <QCache>
 
+#include <memory>
 #include <random>
-#include <unordered_map>
-#include <utility>
+#include <string>
+#include <string_view>
 #include <vector>
 
 namespace nesoi
 {
 
-/// The records that the hosts of one service contribute, in sets by key and type. A set has each record once, however
-/// many hosts contribute it. No function takes longer if there are more hosts.
+/// Where an endpoint of a host is reached.
+struct DnsTarget {
+    DnsRecord machine; ///< A, AAAA or CNAME.
+    quint16 port = 0;
+};
+
+/// The targets that the hosts of one service contribute, in sets by key. A question takes about as long as its result
+/// is large, however many hosts there are.
+///
+/// Memory: about 130 bytes and the name for each host, the address or name of each target, and 30 bytes and the text
+/// for each key and each label of a host.
 ///
 /// Threads: one.
 class DnsRecordSets
 {
 public:
-    using Contribution = std::vector<std::pair<QByteArray, DnsRecord>>; ///< Records with their keys.
+    /// What one version of a host contributes.
+    class Host
+    {
+    public:
+        Host(QByteArrayView name, HybridTime changedAt);
 
-    /// Replaces what a host contributes.
-    void put(const QByteArray &host, const Contribution &records, std::minstd_rand &random);
+        void addTarget(const DnsRecord &machine, quint16 port);
+        void addKey(QByteArrayView key); ///< Puts the last target into this set.
+        void addLabel(QByteArrayView label);
 
-    [[nodiscard]] size_t count(const QByteArray &key, dns::Type type) const;
-    /// Appends the records of a set in random order, or a random choice if there are more than max.
-    void pick(const QByteArray &key, dns::Type type, size_t max, std::minstd_rand &random,
-              std::vector<DnsRecord> &records) const;
+    private:
+        friend DnsRecordSets;
 
-private:
-    using SetKey = std::pair<QByteArray, quint16>;
-    struct Set {
-        struct Place {
-            quint32 index = 0; ///< In `data`.
-            quint32 uses = 0;
+        /// Offsets in m_text.
+        struct Item {
+            quint32 key;
+            quint32 target; ///< 0 if the key is a label.
         };
 
-        std::vector<QByteArray> data; ///< DnsRecord::data, in random order.
-        std::unordered_map<QByteArray, Place> places; ///< A QHash needs almost 2 KiB even for one record.
+        [[nodiscard]] quint32 addText(std::string_view text);
+        [[nodiscard]] std::string_view textAt(quint32 offset) const;
+        [[nodiscard]] std::string_view targetAt(quint32 offset) const;
+        [[nodiscard]] std::string_view name() const { return textAt(0); }
+
+        /// Texts, each with its size in front. Keys are backwards. A target is its type, a text and its port.
+        std::string m_text;
+        std::vector<Item> m_items;
+        HybridTime m_changedAt;
+        quint32 m_lastTarget = 0;
     };
 
-    void add(const SetKey &key, const QByteArray &data, std::minstd_rand &random);
-    void remove(const SetKey &key, const QByteArray &data);
+    struct Question {
+        QByteArray key;
+        dns::Type type; ///< Of the machines, whose ports then do not count. SRV: all targets.
+        QByteArray label{}; ///< If it is not empty, only the hosts with this label count.
+    };
+    /// What all objects of this class share.
+    struct Context {
+        std::minstd_rand random{std::random_device()()};
+        QCache<QByteArray, QByteArray> scans{256 * 1024}; ///< The results of scan().
+        quint64 lastVersion = 0;
+    };
 
-    QHash<SetKey, Set> m_sets; ///< None is empty.
-    QHash<QByteArray, std::vector<std::pair<SetKey, QByteArray>>> m_byHost;
+    /// Returns whether it has this version of a host.
+    [[nodiscard]] bool has(QByteArrayView host, HybridTime changedAt) const;
+    void insert(Host host); ///< It must have no host with this name.
+    void remove(QByteArrayView host);
+    /// Removes the hosts whose names are between these two. An empty name is no limit.
+    void removeBetween(QByteArrayView after, QByteArrayView before);
+
+    /// Returns different targets in random order: all, or a random choice if there are more than max.
+    [[nodiscard]] std::vector<DnsTarget> pick(const Question &question, size_t max, Context &context) const;
+    /// Returns whether a key ends with a dot and this one.
+    [[nodiscard]] bool hasKeysBelow(const QByteArray &key) const;
+
+private:
+    class Choice;
+    struct Entry {
+        const Host *host;
+        Host::Item item;
+
+        [[nodiscard]] std::string_view key() const { return host->textAt(item.key); }
+        [[nodiscard]] std::string_view target() const { return host->targetAt(item.target); }
+        bool operator<(const Entry &other) const;
+    };
+    struct NameOrder {
+        bool operator()(const std::unique_ptr<Host> &one, const std::unique_ptr<Host> &other) const
+        {
+            return one->name() < other->name();
+        }
+    };
+    using Hosts = ChunkedSet<std::unique_ptr<Host>, NameOrder>;
+    using Entries = ChunkedSet<Entry>;
+
+    [[nodiscard]] Hosts::Iterator lowerBound(std::string_view host) const;
+    void erase(Hosts::Iterator host);
+    /// Return the first entry, or the one behind the last, that has this key and whose target has this prefix.
+    [[nodiscard]] static Entries::Iterator firstOf(const Entries &all, std::string_view key, std::string_view prefix);
+    [[nodiscard]] static Entries::Iterator endOf(const Entries &all, std::string_view key, std::string_view prefix);
+    static void addTargetsOf(const Host &host, std::string_view key, Choice &choice, size_t start = 0);
+    [[nodiscard]] QByteArray scan(const Question &question, const Entries::Slice &hosts, Context &context) const;
+
+    Hosts m_hosts;
+    Entries m_targets;
+    Entries m_labels;
+    mutable quint64 m_version = 0; ///< Names this state in Context::scans; 0 after a change.
 };
 
 } // namespace nesoi

@@ -4,14 +4,12 @@
 #pragma once
 
 #include "live/serviceindex.h"
-#include "store/store.h"
 
 #include <QByteArray>
-#include <QHash>
+#include <QByteArrayView>
 
 #include <chrono>
 #include <functional>
-#include <map>
 #include <vector>
 
 namespace nesoi
@@ -20,58 +18,39 @@ namespace nesoi
 /// The time between two calls of each dropUnused(). It is longer than the longest wait of a blocking query.
 inline constexpr std::chrono::minutes unusedViewInterval{6};
 
-/// Reports the changes of the hosts of one service or of all, a few at a time. It reports each version of a host once,
-/// also if the ServiceIndex has forgotten what has changed since the last call.
+/// Reports the changes of the hosts of one service, a few at a time. If the ServiceIndex has forgotten what has
+/// changed, it reports all hosts again. It keeps nothing for each host, so the receiver must recognize those that it
+/// knows.
 ///
-/// Threads: one at a time, but any may call latestStamp().
+/// Threads: one at a time.
 class HostFollower
 {
 public:
-    struct State {
-        HybridTime changedAt{};
-        bool isAlive = false; ///< Also if it is held. Then Update::record is its stand-in.
-        bool hasMaintenance = false;
-
-        bool operator==(const State &) const = default;
+    struct Receiver {
+        /// Takes a host that may have changed or was deleted. Returns the size of the text that it has parsed.
+        std::function<qsizetype(const ServiceIndex::Host &)> update;
+        /// Forgets the hosts whose names are between these two. An empty name is no limit.
+        std::function<void(QByteArrayView after, QByteArrayView before)> removeBetween;
     };
-    struct Update {
-        QByteArray service;
-        QByteArray host;
-        RecordPointer record{}; ///< Null if the host was deleted.
-        State state{};
-        bool hasSameText = false; ///< As in the last Update of this host.
-    };
-    using Receiver = std::function<void(const Update &)>;
 
-    /// service: a name; empty for all services.
-    HostFollower(const Store &store, const ServiceIndex &index, QByteArray service);
+    /// since: the receiver has all changes up to this stamp.
+    HostFollower(const ServiceIndex &index, QByteArray service, ServiceIndex::Stamp since = 0);
 
-    /// Reports the next changes: about maxHosts, or fewer large hosts. Returns whether it has reported all changes that
-    /// happened before this call.
-    [[nodiscard]] bool advance(qsizetype maxHosts, const Receiver &receive);
-    /// Returns the stamp of the service, or of all. If it is the same as before advance() returned true, nothing has
-    /// changed.
-    [[nodiscard]] ServiceIndex::Stamp latestStamp() const;
+    [[nodiscard]] const QByteArray &service() const { return m_service; }
+    /// Reports the next changes, and subtracts the work from a budget: the parsed bytes, and a few for each step.
+    /// Returns whether it has reported all changes that happened before this call.
+    [[nodiscard]] bool advance(qsizetype &budget, const Receiver &receiver);
 
 private:
-    struct Service {
-        ServiceIndex::Stamp stamp = 0;
-        QHash<QByteArray, State> hosts{}; ///< What was reported, by name.
-    };
+    void fetchChanges(const Receiver &receiver);
+    void fetchPage(const Receiver &receiver);
 
-    void fetchServices();
-    void fetchHosts();
-    qsizetype report(const ServiceIndex::Host &host, const Receiver &receive);
-
-    const Store &m_store;
     const ServiceIndex &m_index;
-    const QByteArray m_scope;
-    ServiceIndex::Stamp m_stamp = 0; ///< Of the last fetchServices().
-    std::map<QByteArray, Service> m_services;
-    // Pending work; the last element is next:
-    std::vector<QByteArray> m_pendingServices;
-    std::vector<ServiceIndex::Host> m_pendingHosts;
-    QByteArray m_current; ///< The service of m_pendingHosts.
+    const QByteArray m_service;
+    ServiceIndex::Stamp m_stamp; ///< Of the last fetchChanges().
+    std::vector<ServiceIndex::Host> m_pending; ///< The last one is next.
+    bool m_reportsAll = false;
+    QByteArray m_lastName; ///< The last one that was reported while m_reportsAll.
 };
 
 } // namespace nesoi

@@ -131,11 +131,11 @@ void EventBuffer::add(LiveEvent::Kind kind, bool isRefresh, const RecordPointer 
     Queue &queue = isRefresh ? m_refreshes : m_changes;
     queue.events.push_back(
         {.number = ++m_last, .kind = kind, .isRefresh = isRefresh, .record = record, .concernsRoles = concernsRoles});
-    queue.bytes += record->body().size();
+    queue.bytes += storedSizeOf(*record);
     if (!isRefresh)
         m_lastChange = m_last;
     while (queue.events.size() > m_maxEvents || (queue.bytes > m_maxBytes && queue.events.size() > 1)) {
-        queue.bytes -= queue.events.front().record->body().size();
+        queue.bytes -= storedSizeOf(*queue.events.front().record);
         queue.lastDropped = queue.events.front().number;
         queue.events.pop_front();
     }

@@ -42,8 +42,12 @@ struct LiveEvent {
 class EventBuffer final : public CommitListener
 {
 public:
-    /// run: a unique name for this run of this node. Event ids begin with it.
-    explicit EventBuffer(QByteArray run, size_t maxEvents = 16'384, qint64 maxBytes = 32 * 1024 * 1024);
+    static constexpr size_t usualMaxEvents = 16'384;
+    static constexpr qint64 usualMaxBytes = 32 * 1024 * 1024;
+
+    /// run: a unique name for this run of this node. Event ids begin with it. maxBytes: by storedSizeOf(), because an
+    /// event keeps its record in memory after that was replaced.
+    explicit EventBuffer(QByteArray run, size_t maxEvents = usualMaxEvents, qint64 maxBytes = usualMaxBytes);
 
     enum class Refreshes : bool { LeftOut, Included };
 

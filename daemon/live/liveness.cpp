@@ -67,13 +67,11 @@ Liveness::Liveness(const Store &store, Clocks clocks, Reaper reaper, qint64 note
     , m_notedTime(notedTime)
     , m_upSince(m_clocks.upSince())
 {
-    for (const ServiceSummary &service : m_store.services({}).services) {
-        const auto path = ResourcePath::services().member(service.name);
-        for (const RecordPointer &host : m_store.members(*path, {}).records) {
-            // The clock may be behind until other members correct it.
-            const qint64 minAge = isMarkedExpired(*host) ? lifetimeOf(host->body()).ttl.value_or(0) : 0;
-            m_index.put(host, std::min(renewedAt(*host), steadyNow() - minAge), steadyNow());
-        }
+    for (RecordQueue hosts = m_store.hostsOfServices({}).first; !hosts.isEmpty();) {
+        const RecordPointer host = hosts.takeFirst();
+        // The clock may be behind until other members correct it.
+        const qint64 minAge = isMarkedExpired(*host) ? lifetimeOf(host->body()).ttl.value_or(0) : 0;
+        m_index.put(host, std::min(renewedAt(*host), steadyNow() - minAge), steadyNow());
     }
     std::ignore = m_index.expire(steadyNow()); // They were reported before the restart.
     std::ignore = m_floors.settle({now(), steadyNow()});

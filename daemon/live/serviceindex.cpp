@@ -3,10 +3,9 @@
 
 #include "live/serviceindex.h"
 
-#include "common/api/instances/hostattributes.h"
-#include "common/text/names.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
+#include "store/hash128.h"
 #include "store/sortedrecords.h"
 
 #include <QJsonDocument>
@@ -15,8 +14,10 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <limits>
+#include <list>
 #include <set>
-#include <span>
+#include <string>
 #include <string_view>
 
 namespace nesoi
@@ -25,9 +26,11 @@ namespace nesoi
 namespace
 {
 
-constexpr size_t maxChangedServices = 65'536;
+constexpr size_t maxChangedServices = 8192;
 /// A service keeps this many changes, or half as many as it has hosts. Beyond that, all hosts cost little more.
 constexpr qsizetype minKeptHostChanges = 64;
+/// A small service keeps fewer: only this many more than it has hosts.
+constexpr qsizetype maxSpareHostChanges = 8;
 
 enum class ElectionRole : quint8 { Standby, Candidate, Master };
 
@@ -55,15 +58,11 @@ QByteArrayView indexedNameOf(const Record &host)
     return host.name();
 }
 
-/// The firstPart() of a tag, without its quotes. Other texts become zeros, which no tag has.
-using TagDigits = std::array<char, 32>;
-
-TagDigits digitsOfTag(QByteArrayView firstPartOfTag)
+quint64 hashOfState(QByteArrayView firstPartOfTag)
 {
-    TagDigits digits{};
-    if (firstPartOfTag.size() == std::ssize(digits) + 2)
-        std::ranges::copy(firstPartOfTag.sliced(1).chopped(1), digits.begin());
-    return digits;
+    Hash128 hash;
+    hash.absorb(firstPartOfTag);
+    return hash.result().low;
 }
 
 } // namespace
@@ -73,50 +72,14 @@ bool mayHaveRole(const Record &host)
     return isMaster(host.body()) || host.body().contains("\"candidate\": true") || host.body().contains("\"since\": ");
 }
 
-/// Each heartbeat needs the labels, so this reads the lines of the canonical text instead of parsing it.
-std::vector<QByteArrayView> preferableLabelsOf(const Record &host)
-{
-    constexpr int maxLabels = 32; // Each label costs a copy of the host's DNS records.
-    constexpr std::string_view opening = "\n    \"";
-    const QByteArrayView text = host.body();
-    const QByteArrayView bracket = topLevelMember(text, "labels");
-    if (bracket != QByteArrayView("[") || topLevelMember(text, host_attribute::held) == QByteArrayView("true"))
-        return {};
-    std::vector<QByteArrayView> labels;
-    std::string_view rest(bracket.end(), text.end());
-    for (int count = 0; count < maxLabels && rest.starts_with("\n    "); ++count) {
-        const std::string_view line = rest.substr(0, rest.find('\n', 1));
-        rest.remove_prefix(line.size());
-        if (!line.starts_with(opening))
-            continue;
-        const QByteArrayView label(line.substr(opening.size(), line.rfind('"') - opening.size()));
-        if (isName(asStd(label)) && std::ranges::find(labels, label) == labels.end())
-            labels.push_back(label);
-    }
-    return labels;
-}
-
 struct ServiceIndex::Service {
     enum State : quint8 { InService, InMaintenance, Dead };
     using Names = std::set<QByteArray, std::less<>>;
 
     struct Entry {
         Stamp stamp = 0;
-        QByteArray host;
-        std::array<TagDigits, 2> tags{}; ///< After this change, by Scope.
-    };
-
-    /// Keeps the spellings of a label together. The one in upper case comes first.
-    struct LabelOrder {
-        bool operator()(const QByteArray &one, const QByteArray &other) const
-        {
-            const int order = one.compare(other, Qt::CaseInsensitive);
-            return order == 0 ? one < other : order < 0;
-        }
-    };
-    struct Label {
-        SortedRecords<indexedNameOf> hosts;
-        CollectionHash hash;
+        std::string host; ///< Unlike a QByteArray, it needs no further memory for a short name.
+        std::array<quint64, 2> states{}; ///< hashOfState() after this change, by Scope.
     };
 
     /// Returns a null record if there is no such host.
@@ -134,9 +97,10 @@ struct ServiceIndex::Service {
         return state == Dead && held > 0 ? hosts[InService].find(name) : RecordPointer();
     }
 
-    [[nodiscard]] static Host describe(QByteArray name, RecordPointer host, State state, RecordPointer standIn = {})
+    [[nodiscard]] Host describe(QByteArrayView name) const
     {
-        return {std::move(name), std::move(host), state != Dead, state == InService, std::move(standIn)};
+        auto [host, state] = find(name);
+        return {name.toByteArray(), std::move(host), state != Dead, state == InService, standInOf(name, state)};
     }
 
     [[nodiscard]] qsizetype size() const
@@ -152,31 +116,22 @@ struct ServiceIndex::Service {
         if (state != InService)
             return;
         hashes[size_t(Scope::InService)].add(host->name(), *host);
-        for (const QByteArrayView name : preferableLabelsOf(*host)) {
-            Label &label = labels[name.toByteArray()];
-            label.hosts.insert(host);
-            label.hash.add(host->name(), *host);
-        }
+        labels.insert(host);
     }
 
-    void removeFromViews(const Record &host, State state)
+    void removeFromViews(const RecordPointer &host, State state)
     {
-        hashes[size_t(Scope::All)].remove(host.name(), host);
+        hashes[size_t(Scope::All)].remove(host->name(), *host);
         if (state != InService)
             return;
-        hashes[size_t(Scope::InService)].remove(host.name(), host);
-        for (const QByteArrayView name : preferableLabelsOf(host)) {
-            const auto label = labels.find(name.toByteArray());
-            label->second.hosts.erase(host.name());
-            label->second.hash.remove(host.name(), host);
-            if (label->second.hosts.isEmpty())
-                labels.erase(label);
-        }
+        hashes[size_t(Scope::InService)].remove(host->name(), *host);
+        labels.erase(host);
     }
 
     void noteTime(const RecordPointer &host)
     {
-        if (!latest || host->time > latest->time)
+        // A keep-alive has the same time. The replaced record must not stay in memory.
+        if (!latest || host->time > latest->time || (host->time == latest->time && host->name() == latest->name()))
             latest = host;
     }
 
@@ -211,32 +166,32 @@ struct ServiceIndex::Service {
         return true;
     }
 
-    void erase(const Record &host, State state)
+    void erase(const RecordPointer &host, State state)
     {
-        eraseStandIn(host.name(), state);
-        hosts[state].erase(host.name());
+        eraseStandIn(host->name(), state);
+        hosts[state].erase(host->name());
         removeFromViews(host, state);
-        const QByteArray name = host.name().toByteArray();
+        const QByteArray name = host->name().toByteArray();
         for (Names *names : {&claimants, &masters, &candidates})
             names->erase(name);
     }
 
     void addToLog(Stamp stamp, QByteArrayView host)
     {
-        const auto digits = [this](Scope scope) { return digitsOfTag(firstPart(hashes[size_t(scope)].entityTag())); };
-        log.push_back({stamp, host.toByteArray(), {digits(Scope::All), digits(Scope::InService)}});
-        while (std::ssize(log) > std::max(minKeptHostChanges, size() / 2))
+        const auto state = [this](Scope scope) { return hashOfState(firstPart(hashes[size_t(scope)].entityTag())); };
+        log.push_back({stamp, std::string(asStd(host)), {state(Scope::All), state(Scope::InService)}});
+        while (std::ssize(log) > std::min(std::max(minKeptHostChanges, size() / 2), size() + maxSpareHostChanges))
             log.pop_front();
     }
 
     std::array<SortedRecords<indexedNameOf>, 3> hosts; ///< By State.
     qsizetype held = 0; ///< The stand-ins in hosts[InService].
     std::array<CollectionHash, 2> hashes; ///< By Scope.
-    std::map<QByteArray, Label, LabelOrder> labels; ///< The hosts in service by their labels. None is empty.
+    LabelIndex labels; ///< Of the hosts in service.
     Names claimants; ///< The hosts with `"master": true`.
     Names masters; ///< The hosts in service with this ElectionRole.
     Names candidates; ///< The same.
-    std::deque<Entry> log; ///< The last changes, the oldest one first.
+    std::list<Entry> log; ///< The last changes, the oldest one first. A deque needs 600 bytes even for one.
     RecordPointer latest; ///< HostChanges::latest.
     quint64 refreshes = 0;
 };
@@ -245,8 +200,10 @@ ServiceIndex::ServiceIndex(const Store &store, const Liveness &liveness)
     : m_store(store)
     , m_liveness(liveness)
 {
-    for (const RecordPointer &host : store.liveRecords(ResourceKind::Host))
+    for (RecordQueue hosts = store.hostsOfServices({}).first; !hosts.isEmpty();) {
+        const RecordPointer host = hosts.takeFirst();
         change(host->path(), host);
+    }
     // No reader can know the states on the way.
     m_changed.clear();
     for (const auto &[name, service] : m_services)
@@ -283,42 +240,67 @@ ServiceIndex::Counts ServiceIndex::countsOf(QByteArrayView service) const
             found.hosts[Service::Dead].size(), found.held};
 }
 
-ServiceIndex::HostChanges ServiceIndex::hostsSince(QByteArrayView service, Stamp since, Scope scope) const
+ServiceIndex::HostChanges ServiceIndex::changesSince(QByteArrayView service, Stamp since, qsizetype max,
+                                                     Scope scope) const
 {
-    std::unique_lock lock(m_mutex);
+    const std::lock_guard lock(m_mutex);
     const Service &found = find(service);
-    HostChanges changes{.summary = found.summary(scope),
-                        .isWhole = found.log.empty() || since < found.log.front().stamp,
-                        .latest = found.latest};
-    if (!changes.isWhole) {
-        std::set<QByteArray> names;
-        for (auto entry = found.log.rbegin(); entry->stamp > since; ++entry)
-            names.insert(entry->host);
-        for (const QByteArray &name : names) {
-            auto [host, state] = found.find(name);
-            changes.hosts.push_back(Service::describe(name, std::move(host), state, found.standInOf(name, state)));
-        }
+    HostChanges changes{.summary = found.summary(scope), .isWhole = true, .latest = found.latest};
+    if (found.log.empty() || since < found.log.front().stamp)
         return changes;
+    std::vector<std::string_view> names;
+    for (auto entry = found.log.rbegin(); entry->stamp > since; ++entry) {
+        if (std::ssize(names) == max)
+            return changes;
+        names.emplace_back(entry->host);
     }
-    std::array<RecordQueue, 3> queues;
-    for (size_t state = 0; state < queues.size(); ++state)
-        found.hosts[state].appendTo(queues[state]);
-    lock.unlock();
-    for (const Service::State state : {Service::InService, Service::InMaintenance, Service::Dead}) {
-        const auto sorted = std::ssize(changes.hosts);
-        while (!queues[state].isEmpty()) {
-            const RecordPointer host = queues[state].takeFirst();
-            const QByteArray name = host->name().toByteArray();
-            const auto earlier = std::span(changes.hosts).first(size_t(sorted));
-            const auto standIn = std::ranges::lower_bound(earlier, name, {}, &Host::name);
-            if (standIn != earlier.end() && standIn->name == name)
-                *standIn = Service::describe(name, host, state, standIn->record);
-            else
-                changes.hosts.push_back(Service::describe(name, host, state));
-        }
-        std::ranges::inplace_merge(changes.hosts, changes.hosts.begin() + sorted, {}, &Host::name);
-    }
+    std::ranges::sort(names);
+    names.erase(std::unique(names.begin(), names.end()), names.end());
+    changes.isWhole = false;
+    changes.hosts.reserve(names.size());
+    for (const std::string_view name : names)
+        changes.hosts.push_back(found.describe(QByteArrayView(name)));
     return changes;
+}
+
+ServiceIndex::HostChanges ServiceIndex::hostsSince(QByteArrayView service, Stamp since) const
+{
+    constexpr qsizetype all = std::numeric_limits<qsizetype>::max();
+    HostChanges changes = changesSince(service, since, all);
+    if (changes.isWhole)
+        changes.hosts = hostsAfter(service, {}, all);
+    return changes;
+}
+
+std::vector<ServiceIndex::Host> ServiceIndex::hostsAfter(QByteArrayView service, QByteArrayView name,
+                                                         qsizetype max) const
+{
+    std::vector<QByteArrayView> names;
+    const std::lock_guard lock(m_mutex);
+    const Service &found = find(service);
+    for (const auto &some : found.hosts) {
+        const auto sorted = std::ssize(names);
+        for (auto host = some.lowerBound(name); host != some.end() && std::ssize(names) - sorted < max; ++host) {
+            if ((*host)->name() != name)
+                names.push_back((*host)->name());
+        }
+        std::inplace_merge(names.begin(), names.begin() + sorted, names.end());
+    }
+    names.erase(std::unique(names.begin(), names.end()), names.end()); // A stand-in has the name of a dead host.
+    names.resize(size_t(std::min<qsizetype>(std::ssize(names), max)));
+    std::vector<Host> hosts;
+    hosts.reserve(names.size());
+    for (const QByteArrayView one : names)
+        hosts.push_back(found.describe(one));
+    return hosts;
+}
+
+RecordPointer ServiceIndex::listedRecordOf(QByteArrayView service, QByteArrayView host) const
+{
+    const std::lock_guard lock(m_mutex);
+    const Service &found = find(service);
+    RecordPointer listed = found.hosts[Service::InService].find(host);
+    return listed ? listed : found.find(host).first;
 }
 
 ServiceIndex::ServiceChanges ServiceIndex::servicesSince(Stamp since) const
@@ -326,6 +308,7 @@ ServiceIndex::ServiceChanges ServiceIndex::servicesSince(Stamp since) const
     std::unique_lock lock(m_mutex);
     ServiceChanges changes{.stamp = m_stamp, .isWhole = m_stamp - since > m_changed.size()};
     if (changes.isWhole) {
+        changes.names.reserve(m_services.size());
         for (const auto &[name, service] : m_services)
             changes.names.push_back(name);
         return changes;
@@ -339,53 +322,54 @@ ServiceIndex::ServiceChanges ServiceIndex::servicesSince(Stamp since) const
 
 ServiceIndex::Stamp ServiceIndex::findState(QByteArrayView service, Scope scope, QByteArrayView firstPartOfTag) const
 {
-    const TagDigits digits = digitsOfTag(firstPartOfTag);
+    constexpr qsizetype sizeOfState = 34;
+    if (firstPartOfTag.size() != sizeOfState) // A new client has no state, and needs no search.
+        return 0;
+    const quint64 state = hashOfState(firstPartOfTag);
     const std::lock_guard lock(m_mutex);
     const auto &log = find(service).log;
     const auto entry = std::find_if(log.rbegin(), log.rend(),
-                                    [&](const Service::Entry &one) { return one.tags[size_t(scope)] == digits; });
+                                    [&](const Service::Entry &one) { return one.states[size_t(scope)] == state; });
     return entry == log.rend() ? 0 : entry->stamp;
 }
 
-std::pair<RecordQueue, ServiceIndex::Summary> ServiceIndex::inService(QByteArrayView service) const
+ServiceIndex::HostList ServiceIndex::listOf(QByteArrayView service, Scope scope) const
 {
-    RecordQueue hosts;
-    const std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     const Service &found = find(service);
-    found.hosts[Service::InService].appendTo(hosts);
-    return {hosts, found.summary(Scope::InService)};
-}
-
-ServiceIndex::LabelledHosts ServiceIndex::withLabel(QByteArrayView service, QByteArrayView label) const
-{
-    const std::lock_guard lock(m_mutex);
-    const Service &found = find(service);
-    const auto place = found.labels.find(label.toByteArray());
-    if (place == found.labels.end())
-        return {};
-    LabelledHosts labelled{.summary = {found.stamp(), found.refreshes, place->second.hash.entityTag()},
-                           .serviceTag = found.summary(Scope::InService).entityTag,
-                           .count = place->second.hosts.size(),
-                           .latest = found.latest};
-    place->second.hosts.appendTo(labelled.hosts);
-    return labelled;
-}
-
-std::optional<RecordQueue> ServiceIndex::fewWithLabel(QByteArrayView service, const QByteArray &label,
-                                                      qsizetype max) const
-{
-    RecordQueue hosts;
-    qsizetype count = 0;
-    const std::lock_guard lock(m_mutex);
-    const auto &labels = find(service).labels;
-    const auto end = labels.upper_bound(label.toLower());
-    for (auto spelling = labels.lower_bound(label.toUpper()); spelling != end; ++spelling) {
-        count += spelling->second.hosts.size();
-        if (count > max)
-            return std::nullopt;
-        spelling->second.hosts.appendTo(hosts);
+    HostList list{.summary = found.summary(scope), .latest = found.latest};
+    if (scope == Scope::InService
+        || (found.hosts[Service::Dead].isEmpty() && found.hosts[Service::InMaintenance].isEmpty())) {
+        found.hosts[Service::InService].appendTo(list.hosts);
+        return list;
     }
-    return hosts;
+    std::array<RecordQueue, 3> queues;
+    for (size_t state = 0; state < queues.size(); ++state)
+        found.hosts[state].appendTo(queues[state]);
+    lock.unlock();
+    const auto nextName = [](const RecordQueue &queue) { // No name has this byte.
+        return queue.isEmpty() ? std::string_view("\xFF") : asStd(queue.first()->name());
+    };
+    for (;;) {
+        RecordQueue &next = *std::ranges::min_element(queues, {}, nextName);
+        if (next.isEmpty())
+            return list;
+        const RecordPointer host = next.takeFirst();
+        if (asStd(host->name()) != nextName(queues[Service::Dead])) // Otherwise it is the stand-in of that host.
+            list.hosts.append(host);
+    }
+}
+
+ServiceIndex::HostList ServiceIndex::withLabel(QByteArrayView service, QByteArrayView label) const
+{
+    const std::lock_guard lock(m_mutex);
+    const Service &found = find(service);
+    LabelIndex::Hosts hosts = found.labels.find(label);
+    return {.hosts = std::move(hosts.queue),
+            .summary = {found.stamp(), found.refreshes, hosts.hash.entityTag()},
+            .serviceTag = found.summary(Scope::InService).entityTag,
+            .count = hosts.count,
+            .latest = found.latest};
 }
 
 RecordPointer ServiceIndex::masterOf(QByteArrayView service, Scope scope) const
@@ -412,12 +396,13 @@ std::vector<RecordPointer> ServiceIndex::electionOf(QByteArrayView service, QByt
 {
     const std::lock_guard lock(m_mutex);
     const Service &found = find(service);
-    Service::Names names = found.masters;
-    std::copy_n(found.candidates.begin(), std::min<size_t>(found.candidates.size(), 2),
-                std::inserter(names, names.end()));
-    names.insert(ownHost.toByteArray());
+    std::vector<QByteArrayView> names{ownHost};
+    names.insert(names.end(), found.masters.begin(), found.masters.end());
+    std::copy_n(found.candidates.begin(), std::min<size_t>(found.candidates.size(), 2), std::back_inserter(names));
+    std::sort(names.begin(), names.end());
+    names.erase(std::unique(names.begin(), names.end()), names.end());
     std::vector<RecordPointer> hosts;
-    for (const QByteArray &name : names) {
+    for (const QByteArrayView name : names) {
         if (auto [host, state] = found.find(name); state == Service::InService)
             hosts.push_back(std::move(host));
     }
@@ -472,7 +457,7 @@ void ServiceIndex::refresh(const RecordPointer &host)
     const auto [before, state] = service ? service->find(host->name()) : std::pair(RecordPointer(), Service::Dead);
     if (!before)
         return change(host->path(), host);
-    service->removeFromViews(*before, state);
+    service->removeFromViews(before, state);
     service->addToViews(host, state);
     service->hosts[state].insert(host);
     if (service->eraseStandIn(host->name(), state))
@@ -497,7 +482,7 @@ void ServiceIndex::change(const ResourcePath &path, const RecordPointer &written
     }
     Service &service = *place->second;
     if (before)
-        service.erase(*before, stateBefore);
+        service.erase(before, stateBefore);
     if (exists && !m_liveness.isAlive(path))
         service.insert(host, Service::Dead);
     else if (exists)

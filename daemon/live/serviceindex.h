@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "live/labelindex.h"
 #include "live/liveness.h"
 #include "storage/writer.h"
 #include "store/recordqueue.h"
@@ -15,7 +16,6 @@
 #include <map>
 #include <memory>
 #include <mutex>
-#include <optional>
 #include <utility>
 #include <vector>
 
@@ -24,8 +24,6 @@ namespace nesoi
 
 /// Returns whether a host may be a master or a candidate in an election. If not, it certainly is neither.
 [[nodiscard]] bool mayHaveRole(const Record &host);
-/// Returns the labels by which a client can prefer a host, each once. A held host has none. They point into the record.
-[[nodiscard]] std::vector<QByteArrayView> preferableLabelsOf(const Record &host);
 
 /// The hosts of each service, whether they are in service, and what has changed lately. With it, a view of a service
 /// costs as much as the changes, however many hosts there are.
@@ -34,6 +32,10 @@ namespace nesoi
 /// A refresh is no change, but the index returns the refreshed records.
 ///
 /// A host that a floor holds is dead, but its standInFor() is among the hosts in service.
+///
+/// Memory: a service needs about 750 bytes and its name, and each of its hosts 16 bytes, besides the LabelIndex. Each
+/// entry in its log needs 80 bytes, and the host's name if that is long. There are up to 64 entries, or one for two
+/// hosts, but at most 8 more than hosts. A host with a role needs up to 220 bytes, and a held one a copy of its record.
 ///
 /// It must receive a commit before the EventBuffer does. Otherwise a long poll would find the old state.
 ///
@@ -72,20 +74,19 @@ public:
 
     struct HostChanges {
         Summary summary{};
-        /// The earlier stamp is too old or 0, or the service has been empty since. So `hosts` has all hosts, and the
-        /// reader must forget the others.
+        /// The earlier stamp is too old or 0, or the service has been empty since. So the reader must read all hosts,
+        /// and forget the others.
         bool isWhole = false;
         std::vector<Host> hosts{}; ///< Ordered by name.
         /// The record of a host with the latest Record::time, which may be a tombstone. Null if there is no host.
         RecordPointer latest{};
     };
 
-    /// The hosts in service that have a label, without held ones.
-    struct LabelledHosts {
+    struct HostList {
         RecordQueue hosts{}; ///< Ordered by name.
         Summary summary{}; ///< Of the service, but with the tag of these hosts.
-        QByteArray serviceTag{}; ///< Of all hosts in service.
-        qsizetype count = 0;
+        QByteArray serviceTag{}; ///< Only from withLabel(): that of all hosts in service.
+        qsizetype count = 0; ///< Only from withLabel().
         RecordPointer latest{}; ///< As in HostChanges.
     };
 
@@ -106,20 +107,25 @@ public:
     [[nodiscard]] Stamp stampOf(QByteArrayView service) const; ///< Summary::stamp.
     [[nodiscard]] Summary summaryOf(QByteArrayView service, Scope scope) const;
     [[nodiscard]] Counts countsOf(QByteArrayView service) const;
-    /// Returns the hosts that have changed after a stamp. scope: only for Summary::entityTag.
-    [[nodiscard]] HostChanges hostsSince(QByteArrayView service, Stamp since, Scope scope = Scope::InService) const;
+    /// Returns the hosts that have changed after a stamp. If they are unknown or have more than max changes, the result
+    /// isWhole and has no hosts. scope: only for Summary::entityTag.
+    [[nodiscard]] HostChanges changesSince(QByteArrayView service, Stamp since, qsizetype max,
+                                           Scope scope = Scope::InService) const;
+    /// Returns the same without a limit, and with all hosts if it isWhole. That needs 100 bytes for each host.
+    [[nodiscard]] HostChanges hostsSince(QByteArrayView service, Stamp since) const;
+    /// Returns the first hosts whose names come after this one, at most max.
+    [[nodiscard]] std::vector<Host> hostsAfter(QByteArrayView service, QByteArrayView name, qsizetype max) const;
+    /// Returns the record of a host, its stand-in if it is held, or null.
+    [[nodiscard]] RecordPointer listedRecordOf(QByteArrayView service, QByteArrayView host) const;
     /// Returns the services that have changed after a stamp().
     [[nodiscard]] ServiceChanges servicesSince(Stamp since) const;
 
     /// Returns the latest stamp at which the firstPart() of Summary::entityTag was this one, or 0 if none is known.
     [[nodiscard]] Stamp findState(QByteArrayView service, Scope scope, QByteArrayView firstPartOfTag) const;
-    /// Returns the hosts in service, ordered by name, without a look at each of them.
-    [[nodiscard]] std::pair<RecordQueue, Summary> inService(QByteArrayView service) const;
-    [[nodiscard]] LabelledHosts withLabel(QByteArrayView service, QByteArrayView label) const;
-    /// Returns the same hosts for all spellings of a label in upper and lower case, or nothing if they are more than
-    /// max.
-    [[nodiscard]] std::optional<RecordQueue> fewWithLabel(QByteArrayView service, const QByteArray &label,
-                                                          qsizetype max) const;
+    /// Returns the hosts in a scope. For Scope::InService, this needs no look at each of them.
+    [[nodiscard]] HostList listOf(QByteArrayView service, Scope scope) const;
+    /// Returns the hosts in service that have a label, without held ones.
+    [[nodiscard]] HostList withLabel(QByteArrayView service, QByteArrayView label) const;
     /// Returns the masterAmong() the hosts in a scope, or null.
     [[nodiscard]] RecordPointer masterOf(QByteArrayView service, Scope scope) const;
     /// Returns whether several hosts have `"master": true`. Only then can a refresh make another one the master.

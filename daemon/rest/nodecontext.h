@@ -39,13 +39,11 @@ class EndpointPolicy;
 class GossipService;
 class HistoryService;
 class HookService;
-template <typename Value>
-class HostTables;
+class HostLists;
 class JwtVerifier;
 class LargeRequests;
 class MissingServices; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class PeerSecurity;
-struct PrometheusHost;
 class RepresentationCache;
 class RolloutService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class SchemaChecker;
@@ -104,7 +102,7 @@ struct NodeContext {
     SchemaChecker *schemaChecker = nullptr;
     LargeRequests *largeRequests = nullptr;
     ConsulCache *consul = nullptr;
-    HostTables<PrometheusHost> *prometheus = nullptr;
+    HostLists *hostLists = nullptr;
     SecretKeyService *secretKeyService = nullptr;
     StatusService *status = nullptr;
     const BackupService *backups = nullptr; ///< Null without --backup-dir.

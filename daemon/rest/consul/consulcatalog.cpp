@@ -4,12 +4,18 @@
 #include "rest/consul/consulcatalog.h"
 
 #include "common/values/jsonsyntax.h"
+#include "discovery/consulservice.h"
 #include "resource/canonicaljson.h"
+#include "rest/consul/consulselection.h"
 #include "store/hash128.h"
 
+#include <QDataStream>
+
 #include <algorithm>
+#include <functional>
+#include <map>
 #include <memory>
-#include <span>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -20,332 +26,266 @@ namespace nesoi
 namespace
 {
 
-using ConsulTable = HostTable<ConsulInstance>;
-
-/// The instances that a query selects from a snapshot, chunk by chunk.
-class ConsulSelection
-{
-public:
-    using Row = ConsulTable::Row;
-    using Form = ConsulInstance::Form;
-    using enum ConsulQuery::Endpoint;
-
-    /// restriction: the client's token, or null if it may read all rows.
-    ConsulSelection(ConsulQuery query, TokenPointer restriction, ConsulTable::SnapshotPointer table)
-        : m_query(std::move(query))
-        , m_restriction(std::move(restriction))
-        , m_table(std::move(table))
-        , m_chunks(m_table->chunks)
-    {
-        if (!m_query.isOfNode())
-            return;
-        const QByteArray &node = m_query.argument;
-        m_chunks
-            = {std::ranges::partition_point(m_chunks, [&](const auto &one) { return one->rows.back().host < node; }),
-               std::ranges::partition_point(m_chunks, [&](const auto &one) { return one->rows[0].host <= node; })};
-    }
-
-    [[nodiscard]] const ConsulQuery &query() const { return m_query; }
-    [[nodiscard]] size_t chunks() const { return m_chunks.size(); }
-    [[nodiscard]] const Row &firstRowOf(size_t chunk) const { return m_chunks[chunk]->rows.front(); }
-    /// Returns a number that is the same as long as rowsOf() is.
-    [[nodiscard]] quint64 idOf(size_t chunk) const { return 2 * m_chunks[chunk]->serial + continuesNode(chunk); }
-
-    [[nodiscard]] std::vector<const Row *> rowsOf(size_t chunk) const
-    {
-        std::vector<const Row *> rows;
-        // Hosts of several services with the same name are one node. It has the address of the first one.
-        const Row *previous = continuesNode(chunk) ? &firstRowOf(chunk) : nullptr;
-        for (const Row &row : m_chunks[chunk]->rows) {
-            if (isSelected(row) && (m_query.endpoint != Nodes || !previous || previous->host != row.host))
-                previous = rows.emplace_back(&row);
-        }
-        return rows;
-    }
-
-    [[nodiscard]] Form form() const
-    {
-        switch (m_query.endpoint) {
-        case ServiceHealth:
-            return Form::HealthEntry;
-        case Service:
-            return Form::CatalogEntry;
-        case Nodes:
-            return Form::Node;
-        case Node:
-            return Form::Service;
-        default:
-            return Form::Check;
-        }
-    }
-
-private:
-    [[nodiscard]] bool hasTags(const Row &row) const
-    {
-        return std::ranges::all_of(m_query.tags, [&row](const QByteArray &tag) {
-            return std::ranges::any_of(
-                row.value.tags(), [&tag](const QByteArray &own) { return own.compare(tag, Qt::CaseInsensitive) == 0; });
-        });
-    }
-
-    [[nodiscard]] bool isSelected(const Row &row) const
-    {
-        if (row.state.hasMaintenance || (m_restriction && !mayRead(m_restriction, row.path())))
-            return false;
-        switch (m_query.endpoint) {
-        case ServiceHealth:
-            return (row.state.isAlive || !m_query.onlyPassing) && hasTags(row);
-        case Service:
-            return hasTags(row);
-        case ChecksInState:
-            return m_query.argument == "any" || m_query.argument == (row.state.isAlive ? "passing" : "critical");
-        default:
-            return !m_query.isOfNode() || row.host == m_query.argument;
-        }
-    }
-
-    /// Returns whether an earlier chunk has given the list of nodes the one with which this chunk begins.
-    [[nodiscard]] bool continuesNode(size_t chunk) const
-    {
-        if (m_query.endpoint != Nodes)
-            return false;
-        const QByteArray &node = firstRowOf(chunk).host;
-        while (chunk-- > 0) {
-            const std::vector<Row> &rows = m_chunks[chunk]->rows;
-            const auto last = std::find_if(rows.rbegin(), rows.rend(),
-                                           [&](const Row &row) { return row.host != node || isSelected(row); });
-            if (last != rows.rend())
-                return last->host == node;
-        }
-        return false;
-    }
-
-    ConsulQuery m_query;
-    TokenPointer m_restriction;
-    ConsulTable::SnapshotPointer m_table;
-    std::span<const std::shared_ptr<const ConsulTable::Chunk>> m_chunks; ///< Those of m_table that may match.
-};
-
-/// Prints a selection as a JSON array. The texts of the chunks of a large one are cached, and shared by all clients.
+/// Prints a selection as a JSON array, or as a node with its services.
 class ConsulListSource : public BodySource
 {
 public:
-    ConsulListSource(ConsulCache &cache, QByteArray key, ConsulSelection selection)
-        : m_cache(cache)
-        , m_key(std::move(key))
-        , m_selection(std::move(selection))
+    ConsulListSource(HostLists &lists, const QByteArray &key, ConsulSelection selection, bool isPretty)
+        : m_selection(std::move(selection))
+        , m_isPretty(isPretty)
+        , m_printer(lists, (isPretty ? "pretty\n" : "compact\n") + key, m_selection.chunks())
     {
     }
 
     State read(QByteArray &part) override
     {
-        constexpr size_t chunksAtOnce = 16;
         const qsizetype begin = part.size();
-        const size_t end = std::min(m_next + chunksAtOnce, m_selection.chunks());
-        while (m_next < end && part.size() - begin < partSize)
-            part.append(textOf(m_next++));
+        const bool isComplete = m_printer.append(part, std::bind_front(&ConsulSelection::idOf, &m_selection),
+                                                 std::bind_front(&ConsulListSource::print, this));
         if (part.size() > begin && std::exchange(m_isEmpty, false))
-            part[begin] = '[';
-        if (m_next < m_selection.chunks())
+            part.replace(begin, 1, isOfNode() ? printHeadOfNode() : QByteArray("["));
+        if (!isComplete)
             return State::More;
-        const bool isPretty = m_selection.query().isPretty;
-        part.append(m_isEmpty ? "[" : isPretty ? "\n" : "").append(isPretty ? "]\n" : "]");
+        if (m_isEmpty)
+            part.append(isOfNode() ? "null" : "[]");
+        else if (isOfNode())
+            part.append(m_isPretty ? "\n  }\n}" : "}}");
+        else
+            part.append(m_isPretty ? "\n]" : "]");
+        part.append(m_isPretty ? "\n" : "");
         return State::Complete;
     }
 
-private:
-    [[nodiscard]] QByteArray textOf(size_t chunk) const
-    {
-        constexpr size_t maxUncachedChunks = 4;
-        if (m_selection.chunks() <= maxUncachedChunks)
-            return print(chunk);
-        // With this key, the text of a changed chunk replaces the previous one.
-        const QByteArray key = m_selection.firstRowOf(chunk).path() + '\n' + m_key;
-        ConsulCache::Entry entry = m_cache.find(key);
-        if (const QByteArray state = QByteArray::number(m_selection.idOf(chunk)); entry.state != state) {
-            entry = {state, {.body = print(chunk)}};
-            entry.answer.body.squeeze();
-            m_cache.insert(key, entry);
-        }
-        return entry.answer.body;
-    }
+    [[nodiscard]] const ConsulSelection &selection() const { return m_selection; }
 
-    /// Returns the elements, each with a comma in front.
-    [[nodiscard]] QByteArray print(size_t chunk) const
+private:
+    [[nodiscard]] bool isOfNode() const { return m_selection.query().endpoint == ConsulQuery::Endpoint::Node; }
+
+    /// Appends the elements, each with a comma in front.
+    bool print(size_t chunk, QByteArray &out)
     {
-        QByteArray out;
+        const qint64 outdated = m_selection.counts().outdated;
         for (const ConsulSelection::Row *row : m_selection.rowsOf(chunk)) {
+            const std::optional<ConsulInstance> instance = m_selection.instanceOf(*row);
+            if (!instance)
+                continue;
             const qsizetype begin = out.append(',').size();
-            row->value.print(out, m_selection.form(), row->state.isAlive);
-            if (m_selection.query().isPretty) {
-                const std::string indented = indentJson(asStd(QByteArrayView(out).sliced(begin)), 1);
+            instance->print(out, m_selection.form(), row->isAlive);
+            if (m_isPretty) {
+                const std::string indented = indentJson(asStd(QByteArrayView(out).sliced(begin)), isOfNode() ? 2 : 1);
                 out.truncate(begin);
-                out.append("\n  ").append(QByteArrayView(indented));
+                out.append(isOfNode() ? "\n    " : "\n  ").append(QByteArrayView(indented));
             }
         }
-        return out;
+        return m_selection.counts().outdated == outdated;
     }
 
-    ConsulCache &m_cache;
-    const QByteArray m_key;
-    const ConsulSelection m_selection;
-    size_t m_next = 0; ///< The next chunk.
+    /// Returns the text before the first service.
+    [[nodiscard]] QByteArray printHeadOfNode()
+    {
+        QByteArray node;
+        for (size_t chunk = 0; chunk < m_selection.chunks().size() && node.isEmpty(); ++chunk) {
+            for (const ConsulSelection::Row *row : m_selection.rowsOf(chunk)) {
+                if (const auto instance = node.isEmpty() ? m_selection.instanceOf(*row) : std::nullopt)
+                    instance->print(node, ConsulInstance::Form::Node, row->isAlive);
+            }
+        }
+        if (node.isEmpty()) // All its hosts were just deleted.
+            node = "null";
+        if (!m_isPretty)
+            return R"({"Node":)" + node + R"(,"Services":{)";
+        return "{\n  \"Node\": " + toByteArray(indentJson(asStd(node), 1)) + ",\n  \"Services\": {";
+    }
+
+    ConsulSelection m_selection;
+    const bool m_isPretty;
+    HostLists::Printer m_printer;
     bool m_isEmpty = true; ///< No element was printed yet.
 };
 
-void sortConsulTags(QByteArrayList &tags)
-{
-    std::sort(tags.begin(), tags.end());
-    tags.erase(std::unique(tags.begin(), tags.end()), tags.end());
-}
+using TagsByService = std::map<QByteArray, std::set<QByteArray>>;
 
-ConsulCache::Digest digestServices(const std::vector<const ConsulSelection::Row *> &rows)
+ConsulCache::Digest digestServices(ConsulSelection &selection, size_t chunk)
 {
+    TagsByService services;
+    for (const ConsulSelection::Row *row : selection.rowsOf(chunk)) {
+        std::set<QByteArray> &tags = services[row->service().toByteArray()];
+        if (const RecordPointer record = selection.recordOf(*row))
+            visitConsulTags(record->body(), [&](QByteArrayView tag) { tags.insert(tag.toByteArray()); });
+    }
     ConsulCache::Digest digest;
-    const ConsulSelection::Row *previous = nullptr;
-    for (const ConsulSelection::Row *row : rows) {
-        if (!previous || previous->service != row->service)
-            digest.services.emplaceBack(row->service, row->value.tags());
-        else if (previous->value.tags() != row->value.tags())
-            digest.services.last().second.append(row->value.tags());
-        previous = row;
-    }
-    for (auto &[service, tags] : digest.services) {
-        sortConsulTags(tags);
-        tags.squeeze();
-        Hash128 hash;
-        hash.absorb(service);
-        digest.bytes += qsizetype(sizeof digest.services[0]) + service.size();
-        for (const QByteArray &tag : std::as_const(tags)) {
-            hash.absorb(tag);
-            digest.bytes += qsizetype(sizeof tag) + tag.size();
-        }
-        digest.hash += hash.low;
-    }
+    QDataStream stream(&digest.services, QDataStream::WriteOnly);
+    for (const auto &[service, tags] : services)
+        stream << service << QByteArrayList(tags.begin(), tags.end());
+    digest.services.squeeze();
+    Hash128 hash;
+    hash.absorb(digest.services);
+    digest.hash = hash.low;
+    digest.bytes = digest.services.size();
     return digest;
 }
 
-ConsulCache::Digest digestChunk(const ConsulSelection &selection, size_t chunk)
+ConsulCache::Digest digestChunk(ConsulSelection &selection, size_t chunk)
 {
     constexpr qsizetype costOfIndenting = 4;
-    const std::vector<const ConsulSelection::Row *> rows = selection.rowsOf(chunk);
     if (selection.query().endpoint == ConsulQuery::Endpoint::Services)
-        return digestServices(rows);
+        return digestServices(selection, chunk);
     ConsulCache::Digest digest;
-    for (const ConsulSelection::Row *row : rows) {
-        digest.hash += row->value.hash(selection.form(), row->state.isAlive);
-        digest.bytes += row->value.estimateSize(selection.form()) * (selection.query().isPretty ? costOfIndenting : 1);
+    for (const ConsulSelection::Row *row : selection.rowsOf(chunk)) {
+        const ConsulInstance::Outline outline = selection.outlineOf(*row).value_or(ConsulInstance::Outline());
+        digest.hash += outline.hash(selection.form(), row->isAlive);
+        digest.bytes += outline.estimateSize(selection.form()) * (selection.query().isPretty ? costOfIndenting : 1);
     }
     return digest;
 }
 
-/// Replaces the digests by those of the selection, and looks only at new chunks. Returns their sum, or nothing if there
-/// are too many for one call.
-std::optional<ConsulCache::Digest> updateDigests(const ConsulSelection &selection,
-                                                 QHash<quint64, ConsulCache::Digest> &digests)
+struct DigestSum {
+    quint64 hash = 0;
+    qsizetype bytes = 0;
+    bool isComplete = true; ///< Otherwise there were too many new chunks for one call, or the snapshot is outdated.
+};
+
+/// Replaces the digests by those of the selection, and looks only at new chunks.
+DigestSum updateDigests(ConsulSelection &selection, ConsulCache::Digests &digests)
 {
-    qsizetype chunksLeft = 64;
-    const auto known = std::exchange(digests, {});
-    digests.reserve(qsizetype(selection.chunks()));
-    ConsulCache::Digest sum;
-    for (size_t chunk = 0; chunk < selection.chunks(); ++chunk) {
+    constexpr qint64 maxParsed = 128;
+    qsizetype chunksLeft = 32;
+    const ConsulCache::Digests known = std::exchange(digests, {});
+    digests.reserve(std::ssize(selection.chunks()));
+    DigestSum sum;
+    for (size_t chunk = 0; chunk < selection.chunks().size(); ++chunk) {
+        const qint64 outdated = selection.counts().outdated;
         const quint64 id = selection.idOf(chunk);
-        const auto found = known.find(id);
-        if (found == known.end() && --chunksLeft < 0)
+        std::optional<ConsulCache::Digest> digest;
+        if (const auto found = known.find(id); found != known.end())
+            digest = *found;
+        else if (chunksLeft-- > 0 && selection.counts().parsed < maxParsed)
+            digest = digestChunk(selection, chunk);
+        if (!digest || selection.counts().outdated != outdated) {
+            sum.isComplete = false;
             continue;
-        const auto &digest = *digests.insert(id, found == known.end() ? digestChunk(selection, chunk) : *found);
-        sum.hash += digest.hash;
-        sum.bytes += digest.bytes;
+        }
+        digests.insert(id, *digest);
+        sum.hash += digest->hash;
+        sum.bytes += digest->bytes;
     }
-    return chunksLeft < 0 ? std::nullopt : std::optional(sum);
+    return sum;
 }
 
 /// Returns each service with the tags of all its instances.
-QByteArray printConsulServices(const ConsulSelection &selection, const QHash<quint64, ConsulCache::Digest> &digests)
+QByteArray printConsulServices(const ConsulCache::Digests &digests)
 {
-    QList<std::pair<QByteArray, QByteArrayList>> services;
-    for (size_t chunk = 0; chunk < selection.chunks(); ++chunk) {
-        for (const auto &service : digests.find(selection.idOf(chunk))->services) {
-            if (services.isEmpty() || services.last().first != service.first)
-                services.append(service);
-            else
-                services.last().second.append(service.second);
+    TagsByService services;
+    for (const ConsulCache::Digest &digest : digests) {
+        for (QDataStream stream(digest.services); !stream.atEnd();) {
+            QByteArray service;
+            QByteArrayList tags;
+            stream >> service >> tags;
+            services[service].insert(tags.cbegin(), tags.cend());
         }
     }
     QByteArray out = "{";
-    for (auto &[service, tags] : services) {
-        sortConsulTags(tags);
-        out.append(out.size() > 1 ? "," : "").append(jsonString(service)).append(':').append(printConsulTags(tags));
+    for (const auto &[service, tags] : services) {
+        out.append(out.size() > 1 ? "," : "").append(jsonString(service)).append(":[");
+        for (const QByteArray &tag : tags)
+            out.append(out.endsWith('[') ? "" : ",").append(jsonString(tag));
+        out.append(']');
     }
     return out.append('}');
 }
 
-QByteArray printNodeWithServices(const ConsulSelection &selection)
+/// Responds to one query from one snapshot.
+class ConsulCatalogRead
 {
-    QByteArray out;
-    for (size_t chunk = 0; chunk < selection.chunks(); ++chunk) {
-        for (const ConsulSelection::Row *row : selection.rowsOf(chunk)) {
-            if (out.isEmpty()) {
-                row->value.print(out.append(R"({"Node":)"), ConsulInstance::Form::Node, row->state.isAlive);
-                out.append(R"(,"Services":{)");
-            } else {
-                out.append(',');
-            }
-            row->value.print(out, ConsulInstance::Form::Service, row->state.isAlive);
-        }
+public:
+    ConsulCatalogRead(ConsulCache &cache, WorkingMemory &memory, QByteArray key, ConsulSelection selection)
+        : m_cache(cache)
+        , m_memory(memory)
+        , m_key(std::move(key))
+        , m_selection(std::move(selection))
+    {
     }
-    return out.isEmpty() ? QByteArray("null") : out.append("}}");
-}
 
-/// Returns an answer without a body if the list must be sent in parts.
-ConsulAnswer makeCatalogAnswer(ConsulCache &cache, const QByteArray &key, const ConsulSelection &selection,
-                               const ConsulCache::Entry &entry, const ConsulCache::Digest &sum)
-{
-    const ConsulQuery &query = selection.query();
-    if (query.endpoint == ConsulQuery::Endpoint::Services)
-        return finishConsulAnswer(query, consulAnswerOf(printConsulServices(selection, entry.digests)));
-    if (query.endpoint == ConsulQuery::Endpoint::Node)
-        return finishConsulAnswer(query, consulAnswerOf(printNodeWithServices(selection)));
-    ConsulAnswer answer{.hash = sum.hash};
-    if (sum.bytes > maxWholeConsulBytes)
-        return answer;
-    answer.body.reserve(sum.bytes);
-    ConsulListSource source(cache, key, selection);
-    while (source.read(answer.body) == BodySource::State::More) { }
-    answer.body.squeeze();
-    return answer;
-}
+    /// state: of the snapshot. Returns an answer without a body if the list must be sent in parts.
+    std::optional<ConsulAnswer> answer(const QByteArray &state)
+    {
+        ConsulCache::Entry entry = m_cache.find(m_key);
+        if (entry.state == state)
+            return entry.answer;
+        ConsulCache::Digests digests = m_cache.findDigests(m_key);
+        const DigestSum sum = updateDigests(m_selection, digests);
+        const bool isOfServices = m_selection.query().endpoint == ConsulQuery::Endpoint::Services;
+        constexpr qint64 memoryPerByteOfServices = 20;
+        MemoryReservation reservation(m_memory);
+        if (auto problem = reservation.growTo(isOfServices ? sum.bytes * memoryPerByteOfServices : 0))
+            return ConsulAnswer{.refusal = std::move(problem)};
+        if (!isSmall())
+            m_cache.insertDigests(m_key, digests);
+        if (!sum.isComplete)
+            return std::nullopt;
+        if (entry.state.isEmpty() || entry.sum != sum.hash)
+            entry.answer = isOfServices
+                ? finishConsulAnswer(m_selection.query(), consulAnswerOf(printConsulServices(digests)))
+                : printList(sum);
+        if (m_printed.deleted > 0 && isSmall()) // The list may lack both a host and its successor.
+            return std::nullopt;
+        if (m_printed.outdated == 0)
+            m_cache.insert(m_key, {state, entry.answer, sum.hash});
+        return entry.answer;
+    }
+
+private:
+    /// Returns whether the digests are so few that they are quick to make again.
+    [[nodiscard]] bool isSmall() const { return m_selection.chunks().size() <= 8; }
+
+    ConsulAnswer printList(const DigestSum &sum)
+    {
+        // The index of a node is the hash of its text, up to a size that must be the same on all nodes of the cluster.
+        constexpr qsizetype maxHashedBytes = 1024 * 1024;
+        const ConsulQuery &query = m_selection.query();
+        const bool isHashed = query.endpoint == ConsulQuery::Endpoint::Node && sum.bytes <= maxHashedBytes;
+        ConsulAnswer answer{.hash = sum.hash};
+        if (!isHashed && (query.endpoint == ConsulQuery::Endpoint::Node || sum.bytes > m_cache.maxWholeBytes()))
+            return answer;
+        answer.body.reserve(sum.bytes);
+        ConsulListSource source(m_cache.lists(), m_key, m_selection, query.isPretty && !isHashed);
+        while (source.read(answer.body) == BodySource::State::More) { }
+        m_printed = source.selection().counts();
+        answer.body.squeeze();
+        return isHashed ? finishConsulAnswer(query, consulAnswerOf(std::move(answer.body))) : answer;
+    }
+
+    ConsulCache &m_cache;
+    WorkingMemory &m_memory;
+    const QByteArray m_key;
+    ConsulSelection m_selection;
+    ConsulSelection::Counts m_printed; ///< After printList() has made a body.
+};
 
 } // namespace
 
-std::optional<ConsulAnswer> readConsulCatalog(ConsulCache &cache, const ConsulQuery &query, const TokenPointer &access)
+std::optional<ConsulAnswer> readConsulCatalog(ConsulCache &cache, WorkingMemory &memory, const ConsulQuery &query,
+                                              const TokenPointer &access)
 {
+    HostTable &table = cache.lists().table();
     const QByteArray service = query.isOfService() ? cache.findService(query.argument) : QByteArray();
-    const bool isByName = query.isOfNode() || query.endpoint == ConsulQuery::Endpoint::Nodes;
-    const auto table = cache.instances().read(service, isByName ? HostOrder::ByName : HostOrder::ByService);
-    if (!table)
+    const bool isMissing = query.isOfService() && service.isEmpty();
+    const HostTable::SnapshotPointer snapshot
+        = isMissing ? std::make_shared<const HostTable::Snapshot>() : table.read();
+    if (!snapshot)
         return std::nullopt;
     const QByteArray scope = service.isEmpty() ? QByteArray("/srv") : QByteArray("/srv/" + service);
     const TokenPointer restriction = access && !access->rules.allowsAllBelow(scope, Right::Read) ? access : nullptr;
-    const ConsulSelection selection(query, restriction, table);
-    const QByteArray key = query.cacheKey(restriction.get());
-    ConsulCache::Entry entry = cache.find(key);
-    if (const QByteArray state = QByteArray::number(table->serial); entry.state != state) {
-        const std::optional<ConsulCache::Digest> sum = updateDigests(selection, entry.digests);
-        if (sum && (entry.state.isEmpty() || entry.sum != sum->hash)) {
-            entry.answer = makeCatalogAnswer(cache, key, selection, entry, *sum);
-            entry.sum = sum->hash;
-        }
-        if (sum)
-            entry.state = state;
-        cache.insert(key, entry);
-        if (!sum)
-            return std::nullopt;
+    const ConsulSelection selection(query, service, restriction, table, snapshot);
+    const QByteArray key = service + '\n' + query.cacheKey(restriction.get());
+    std::optional<ConsulAnswer> answer
+        = ConsulCatalogRead(cache, memory, key, selection).answer(QByteArray::number(snapshot->serial));
+    if (answer && answer->body.isEmpty() && !answer->refusal) {
+        answer->source = [&lists = cache.lists(), key, selection] {
+            return std::make_unique<ConsulListSource>(lists, key, selection, selection.query().isPretty);
+        };
     }
-    if (entry.answer.body.isEmpty())
-        entry.answer.source
-            = [&cache, key, selection] { return std::make_unique<ConsulListSource>(cache, key, selection); };
-    return entry.answer;
+    return answer;
 }
 
 } // namespace nesoi

@@ -68,6 +68,8 @@ NodeId consulLeader(const ClusterView &cluster)
 
 Response consulResponse(const ClusterView &cluster, const ConsulQuery &query, const ConsulAnswer &answer)
 {
+    if (answer.refusal)
+        return Response::refusal(*answer.refusal);
     if (answer.status == 400)
         return {answer.status, "application/problem+json", answer.body};
     Response response{.status = answer.status, .source = answer.source};
@@ -148,8 +150,9 @@ ConsulAnswer cachedConsulKeys(const NodeContext &node, const ConsulQuery &query,
     QByteArray state
         = scope.isRecord() ? QByteArray::number(node.store.changesOf(scope)) : node.store.membersTag(scope);
     if (entry.state != state) {
-        entry = {std::move(state), finishConsulAnswer(query, readConsulKeys(node.store, query, access))};
-        node.consul->insert(key, entry);
+        entry = {std::move(state), readConsulKeys(node.store, node.memory, query, access)};
+        if (!entry.answer.refusal)
+            node.consul->insert(key, entry);
     }
     return entry.answer;
 }
@@ -161,7 +164,7 @@ std::optional<Response> evaluateConsulQuery(const NodeContext &node, const Consu
 {
     const std::optional<ConsulAnswer> answer = query.endpoint == ConsulQuery::Endpoint::Keys
         ? cachedConsulKeys(node, query, access)
-        : readConsulCatalog(*node.consul, query, access);
+        : readConsulCatalog(*node.consul, node.memory, query, access);
     return answer ? std::optional(consulResponse(*node.gossip.view(), query, *answer)) : std::nullopt;
 }
 

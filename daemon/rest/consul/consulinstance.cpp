@@ -74,27 +74,27 @@ const ConsulPattern &patternOf(ConsulInstance::Form form)
 
 std::optional<ConsulInstance> ConsulInstance::of(const Record &host)
 {
-    auto service = consulServiceOf(host.body());
-    if (!service)
+    const std::optional<ServiceEndpoint> endpoint = consulEndpointOf(host.body());
+    if (!endpoint)
         return std::nullopt;
-    const ServiceEndpoint &endpoint = service->endpoint;
+    QByteArray tags = "[";
+    visitConsulTags(host.body(),
+                    [&](QByteArrayView tag) { tags.append(tags.size() > 1 ? "," : "").append(jsonString(tag)); });
     const std::array<QByteArray, valueCount> values{host.name().toByteArray(), // Names need no escaping.
                                                     host.path().subject().name().toByteArray(),
-                                                    jsonString(endpoint.host),
-                                                    QByteArray::number(endpoint.port),
-                                                    jsonString(endpoint.hostAndPort()),
+                                                    jsonString(endpoint->host),
+                                                    QByteArray::number(endpoint->port),
+                                                    jsonString(endpoint->hostAndPort()),
                                                     QByteArray::number(host.changedAt.toMicroseconds()),
-                                                    printConsulTags(service->tags),
-                                                    service->meta};
+                                                    tags.append(']'),
+                                                    printConsulMeta(host.body(), *endpoint)};
     ConsulInstance instance;
     Hash128 hash;
     for (size_t i = 0; i < valueCount; ++i) {
         instance.m_offsets[i + 1] = quint32(instance.m_values.append(values[i]).size());
         hash.absorb(values[i]);
     }
-    instance.m_values.squeeze();
     instance.m_hash = hash.low;
-    instance.m_tags = std::move(service->tags);
     return instance;
 }
 
@@ -111,23 +111,15 @@ void ConsulInstance::print(QByteArray &out, Form form, bool isPassing) const
     out.append(pattern.end);
 }
 
-qsizetype ConsulInstance::estimateSize(Form form) const
+qsizetype ConsulInstance::Outline::estimateSize(Form form) const
 {
-    return patternOf(form).size + m_values.size() * (form == Form::HealthEntry ? 3 : 1);
+    return patternOf(form).size + qsizetype(valuesSize) * (form == Form::HealthEntry ? 3 : 1);
 }
 
-quint64 ConsulInstance::hash(Form form, bool isPassing) const
+quint64 ConsulInstance::Outline::hash(Form form, bool isPassing) const
 {
     const bool showsFailure = !isPassing && (form == Form::Check || form == Form::HealthEntry);
-    return showsFailure ? mixBits(m_hash) : m_hash;
-}
-
-QByteArray printConsulTags(const QByteArrayList &tags)
-{
-    QByteArray out = "[";
-    for (const QByteArray &tag : tags)
-        out.append(out.size() > 1 ? "," : "").append(jsonString(tag));
-    return out.append(']');
+    return showsFailure ? mixBits(valuesHash) : valuesHash;
 }
 
 } // namespace nesoi

@@ -6,7 +6,6 @@
 #include "store/record.h"
 
 #include <QByteArray>
-#include <QByteArrayList>
 #include <QByteArrayView>
 
 #include <array>
@@ -15,7 +14,7 @@
 namespace nesoi
 {
 
-/// A host as the lists of Consul's API show it. Its values are printed once, and put into the form that a list needs.
+/// A host as the lists of Consul's API show it. Its values are put into the form that a list needs.
 class ConsulInstance
 {
 public:
@@ -32,11 +31,18 @@ public:
 
     /// Appends JSON.
     void print(QByteArray &out, Form form, bool isPassing) const;
-    /// Returns about how many bytes print() appends.
-    [[nodiscard]] qsizetype estimateSize(Form form) const;
-    /// Returns a hash of what print() appends in this form. It is the same on all nodes.
-    [[nodiscard]] quint64 hash(Form form, bool isPassing) const;
-    [[nodiscard]] const QByteArrayList &tags() const { return m_tags; } ///< Not JSON.
+
+    /// What the index and the size of a list need to know of an instance.
+    struct Outline {
+        quint64 valuesHash = 0;
+        quint32 valuesSize = 0;
+
+        /// Returns about how many bytes print() appends.
+        [[nodiscard]] qsizetype estimateSize(Form form) const;
+        /// Returns a hash of what print() appends in this form. It is the same on all nodes.
+        [[nodiscard]] quint64 hash(Form form, bool isPassing) const;
+    };
+    [[nodiscard]] Outline outline() const { return {m_hash, m_offsets.back()}; }
 
     static constexpr size_t valueCount = 8;
 
@@ -44,10 +50,6 @@ private:
     QByteArray m_values; ///< All in a row.
     std::array<quint32, valueCount + 1> m_offsets{}; ///< Where each value begins, and where the last one ends.
     quint64 m_hash = 0;
-    QByteArrayList m_tags;
 };
-
-/// Returns a JSON array of strings.
-[[nodiscard]] QByteArray printConsulTags(const QByteArrayList &tags);
 
 } // namespace nesoi

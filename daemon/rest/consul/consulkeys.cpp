@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,19 +35,22 @@ public:
         qint64 modifyIndex;
     };
 
-    explicit KeyCollector(const ConsulQuery &query)
+    KeyCollector(const ConsulQuery &query, WorkingMemory &memory)
         : m_query(query)
         , m_scope(query.keyScope())
         , m_wanted(asStd(query.argument))
+        , m_reservation(memory)
     {
     }
 
     void addApplication(const Record &application);
     [[nodiscard]] bool isTooLarge() const { return m_bytes > size_t(maxKeyQueryBytes); }
+    [[nodiscard]] const std::optional<Problem> &refusal() const { return m_refusal; }
     [[nodiscard]] const std::map<std::string, Entry> &entries() const { return m_entries; }
 
 private:
     void add(std::string_view key, std::string_view value);
+    void reserve();
     /// Returns whether keys that begin with this text may match.
     [[nodiscard]] bool mayMatch(std::string_view start) const
     {
@@ -59,11 +63,34 @@ private:
     std::map<std::string, Entry> m_entries;
     size_t m_bytes = 0;
     qint64 m_modifyIndex = 0; ///< Of the present application.
+    MemoryReservation m_reservation; ///< It also covers the printing of the entries.
+    qint64 m_parsingBytes = 0; ///< What the largest application so far needs while it is parsed.
+    qint64 m_freeBytes = 0; ///< As many of m_bytes need no reservation.
+    std::optional<Problem> m_refusal;
 };
+
+void KeyCollector::reserve()
+{
+    const qint64 memoryPerByte = m_query.isPretty ? 8 : 5;
+    if (!m_refusal)
+        m_refusal
+            = m_reservation.growTo(m_parsingBytes + std::max<qint64>(qint64(m_bytes) - m_freeBytes, 0) * memoryPerByte);
+}
 
 void KeyCollector::addApplication(const Record &application)
 {
-    const auto document = parseStrictJson(asStd(application.body()));
+    constexpr qint64 bytesPerValue = 256;
+    const std::string_view body = asStd(application.body());
+    // One application is refused only if its keys are many times as large as it is.
+    if (m_query.scope->isRecord())
+        m_freeBytes = 4 * std::ssize(body) + 1024 * 1024;
+    else
+        m_parsingBytes
+            = std::max<qint64>(m_parsingBytes, 4 * std::ssize(body) + std::ranges::count(body, '\n') * bytesPerValue);
+    reserve();
+    if (m_refusal)
+        return;
+    const auto document = parseStrictJson(body);
     const ConfigValue *config = document ? document->find("config") : nullptr;
     if (!config)
         return;
@@ -74,7 +101,7 @@ void KeyCollector::addApplication(const Record &application)
     if (m_scope.hasValues) {
         visitConsulKeys(
             key, *config, [this](std::string_view name, std::string_view text) { add(name, text); },
-            [this](std::string_view start) { return !isTooLarge() && mayMatch(start); });
+            [this](std::string_view start) { return !isTooLarge() && !m_refusal && mayMatch(start); });
     }
     key += "/data"; // Spring reads it with the formats YAML and PROPERTIES.
     const bool mayHaveData = m_scope.hasValues && mayMatch(key) && document->find("config_file");
@@ -101,6 +128,7 @@ void KeyCollector::add(std::string_view key, std::string_view value)
     m_bytes += key.size() + value.size(); // Also for a repeated key, because this limits the time, too.
     if (m_entries.try_emplace(std::string(key), Entry{std::string(value), m_modifyIndex}).second)
         m_bytes += bytesAroundKey;
+    reserve();
 }
 
 std::vector<RecordPointer> applicationsWithKeys(const Store &store, const ConsulQuery &query,
@@ -124,31 +152,8 @@ QByteArray printKeyEntry(const std::string &key, const KeyCollector::Entry &entr
         + R"(,"CreateIndex":)" + index + R"(,"ModifyIndex":)" + index + '}';
 }
 
-ConsulAnswer tooManyKeys()
+ConsulAnswer printKeys(const ConsulQuery &query, const std::map<std::string, KeyCollector::Entry> &entries)
 {
-    const Problem problem{400, "consul-too-large",
-                          "The applications or the keys below this prefix have more than 32 MiB: ask for a longer "
-                          "prefix, such as config/NAME/."};
-    return {problem.status, problem.toJson()};
-}
-
-} // namespace
-
-ConsulAnswer readConsulKeys(const Store &store, const ConsulQuery &query, const TokenPointer &access)
-{
-    const std::vector<RecordPointer> applications = applicationsWithKeys(store, query, access);
-    qsizetype bytes = 0;
-    for (const RecordPointer &application : applications)
-        bytes += application->body().size();
-    if (bytes > maxKeyQueryBytes)
-        return tooManyKeys();
-    KeyCollector collector(query);
-    for (const RecordPointer &application : applications) {
-        collector.addApplication(*application);
-        if (collector.isTooLarge())
-            return tooManyKeys();
-    }
-    const auto &entries = collector.entries();
     const bool isOfNames = query.keyForm == ConsulQuery::KeyForm::Names;
     if (entries.empty())
         return isOfNames && query.argument.isEmpty() ? ConsulAnswer{.body = "[]"} : ConsulAnswer{.status = 404};
@@ -165,6 +170,36 @@ ConsulAnswer readConsulKeys(const Store &store, const ConsulQuery &query, const 
         body.append(body.isEmpty() ? '[' : ',')
             .append(isOfNames ? jsonString(toByteArray(key)) : printKeyEntry(key, entry));
     return {.body = body.append(']'), .hash = hash.low, .modifyIndex = modifyIndex};
+}
+
+ConsulAnswer tooManyKeys()
+{
+    const Problem problem{400, "consul-too-large",
+                          "The applications or the keys below this prefix have more than 32 MiB: ask for a longer "
+                          "prefix, such as config/NAME/."};
+    return {problem.status, problem.toJson()};
+}
+
+} // namespace
+
+ConsulAnswer readConsulKeys(const Store &store, WorkingMemory &memory, const ConsulQuery &query,
+                            const TokenPointer &access)
+{
+    const std::vector<RecordPointer> applications = applicationsWithKeys(store, query, access);
+    qsizetype bytes = 0;
+    for (const RecordPointer &application : applications)
+        bytes += application->body().size();
+    if (bytes > maxKeyQueryBytes)
+        return tooManyKeys();
+    KeyCollector collector(query, memory);
+    for (const RecordPointer &application : applications) {
+        collector.addApplication(*application);
+        if (collector.isTooLarge())
+            return tooManyKeys();
+        if (collector.refusal())
+            return {.refusal = collector.refusal()};
+    }
+    return finishConsulAnswer(query, printKeys(query, collector.entries()));
 }
 
 } // namespace nesoi

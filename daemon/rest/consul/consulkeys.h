@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "http/workingmemory.h"
 #include "rest/access/tokenindex.h"
 #include "rest/consul/consulquery.h"
 #include "store/store.h"
@@ -12,6 +13,7 @@ namespace nesoi
 
 /// Returns the response to a query of /v1/kv, from the applications that the client may read. If it would be too large,
 /// its status is 400 and its body is a Problem.
-[[nodiscard]] ConsulAnswer readConsulKeys(const Store &store, const ConsulQuery &query, const TokenPointer &access);
+[[nodiscard]] ConsulAnswer readConsulKeys(const Store &store, WorkingMemory &memory, const ConsulQuery &query,
+                                          const TokenPointer &access);
 
 } // namespace nesoi

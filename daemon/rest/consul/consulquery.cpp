@@ -109,7 +109,8 @@ std::optional<Problem> parseBlockingParameters(ConsulQuery &query, const Target 
     const auto wait = parseGoDuration(target.value("wait").value_or(QByteArray()));
     if (!wait)
         return badQuery("?wait must be a duration with a unit, such as 30s or 5m.");
-    query.wait = *wait;
+    // Without an index, a query is only finished in steps. It must not wait for the end of a refusal.
+    query.wait = query.index == 0 ? std::chrono::milliseconds(1) : *wait;
     return std::nullopt;
 }
 

@@ -20,7 +20,7 @@ namespace nesoi
 {
 
 /// A response up to about this size is made at once, and all clients share it. A larger one is sent in parts.
-inline constexpr qsizetype maxWholeConsulBytes = 4 * 1024 * 1024;
+inline constexpr qsizetype maxWholeConsulBytes = 2 * 1024 * 1024;
 
 /// The part of a key that selects applications: "app/NAME" or "config/NAME/…".
 struct KeyScope {
@@ -91,6 +91,7 @@ struct ConsulAnswer {
     quint64 hash = 0; ///< Of what a blocking query waits for. It is the same on all nodes.
     quint64 modifyIndex = 0; ///< Of a single key, otherwise 0.
     BodySourceFactory source{}; ///< If set, it makes the body.
+    std::optional<Problem> refusal{}; ///< If set, the node lacks the memory for the answer.
 };
 
 /// Returns an answer whose hash is that of its body.

@@ -20,8 +20,6 @@ namespace
 
 using Kind = ResourcePath::Kind;
 
-/// A response up to about this size is made at once. So it can be cached, and clients can share it.
-constexpr qsizetype maxWholeBytes = 4 * 1024 * 1024;
 /// The heartbeats in a cached text may be one microsecond old for this many of its bytes.
 constexpr qint64 bytesPerMicrosecond = 5;
 constexpr qsizetype entryOverhead = 512; ///< Bytes of a cached response besides its body.
@@ -101,44 +99,35 @@ private:
     ServicesPrinter m_services;
 };
 
-/// Returns the response for some services.
-Response servicesResponse(const Services &found)
-{
-    Response response{.entityTag = found.entityTag};
-    ServicesPrinter printer;
-    for (const ServiceSummary &service : found.services) {
-        for (const QByteArray &host : service.hosts)
-            printer.add(response.body, service.name, host);
-    }
-    printer.finish(response.body);
-    return response;
-}
-
-/// Returns the selected services with the hosts that the client may read.
-Services servicesFor(const Store &store, const Read &read)
+/// Returns the hosts of the selected services that the client may read, and whether there are more such services.
+std::pair<RecordQueue, bool> hostsOfServicesFor(const Store &store, const Read &read)
 {
     if (read.mayReadAll())
-        return store.services(read.selection);
+        return store.hostsOfServices(read.selection);
     const auto &[prefix, after, limit] = read.selection;
-    Services found = store.services({.prefix = prefix, .after = after});
-    for (ServiceSummary &service : found.services) {
-        const ResourcePath path = *read.path.member(service.name);
-        std::erase_if(service.hosts,
-                      [&](const QByteArray &host) { return !mayRead(read.access, path.member(host)->text()); });
+    RecordQueue readable;
+    qsizetype count = 0;
+    ResourcePath service = read.path;
+    for (RecordQueue rest = store.hostsOfServices({.prefix = prefix, .after = after}).first; !rest.isEmpty();) {
+        const RecordPointer host = rest.takeFirst();
+        if (!mayRead(read.access, host->pathText()))
+            continue;
+        const ResourcePath previous = std::exchange(service, host->path().collection());
+        if (service != previous && count++ == limit)
+            return {readable, true};
+        readable.append(host);
     }
-    std::erase_if(found.services, [](const ServiceSummary &service) { return service.hosts.empty(); });
-    found.more = cutPage(found.services, limit);
-    found.entityTag = servicesTag(found.services, found.more);
-    return found;
+    return {readable, false};
 }
 
 Response partOfServices(const Store &store, const Read &read)
 {
-    const Services found = servicesFor(store, read);
-    auto answer = answerConditions(read.conditions, found.entityTag);
-    Response response = answer ? *std::move(answer) : servicesResponse(found);
-    if (found.more)
-        addNextLink(response, read, found.services.back().name);
+    const auto [hosts, more] = hostsOfServicesFor(store, read);
+    const QByteArray tag = servicesTag(hosts, more);
+    auto answer = answerConditions(read.conditions, tag);
+    Response response = answer ? *std::move(answer) : membersResponse(read.path, hosts, tag);
+    if (more)
+        addNextLink(response, read, hosts.last()->path().collection().name());
     return response;
 }
 
@@ -164,7 +153,8 @@ Response wholeCollection(const Store &store, RepresentationCache &cache, const R
     const QByteArray tag = path.kind() == Kind::Services ? store.servicesTag() : store.membersTag(path);
     return cache.answer(read, path.text(), tag, tag, [&] {
         const auto [members, membersTag] = store.allMembers(path);
-        return RepresentationCache::Printed{membersTag, membersResponse(path, members, membersTag)};
+        return RepresentationCache::Printed{membersTag,
+                                            membersResponse(path, members, membersTag, cache.maxWholeBytes())};
     });
 }
 
@@ -172,6 +162,7 @@ Response wholeCollection(const Store &store, RepresentationCache &cache, const R
 
 RepresentationCache::RepresentationCache(std::function<qint64()> now, qsizetype maxBytes)
     : m_now(std::move(now))
+    , m_maxWholeBytes(maxBytes / 4)
     , m_entries(maxBytes)
 {
 }
@@ -185,11 +176,13 @@ Response RepresentationCache::answer(const Read &read, const QByteArray &key, co
     if (!response) {
         const qint64 now = m_now();
         Printed printed = print();
+        printed.response.body.squeeze();
         response = printed.response;
         if (!response->source) {
             const std::lock_guard lock(m_mutex);
             // QCache owns it and deletes entries that are too large.
-            m_entries.insert(key, new Entry{std::move(printed), now}, response->body.size() + entryOverhead);
+            m_entries.insert(key, new Entry{std::move(printed), now},
+                             key.size() + response->body.size() + entryOverhead);
         }
     }
     // The text may be older or newer than that tag.
@@ -211,13 +204,13 @@ std::optional<Response> RepresentationCache::find(const QByteArray &key, const Q
 }
 
 Response membersResponse(const ResourcePath &collection, const RecordQueue &members, QByteArray entityTag,
-                         const ShowMember &show, const MembersFrame &frame)
+                         qsizetype maxWholeBytes, const ShowMember &show, const MembersFrame &frame)
 {
     Response response{.entityTag = std::move(entityTag)};
     qsizetype size = 0;
     for (RecordQueue rest = members; !rest.isEmpty() && size <= maxWholeBytes;) {
         const RecordPointer record = rest.takeFirst();
-        size += record->pathText().size() + (collection.kind() == Kind::Services ? 0 : record->body().size() * 5 / 4);
+        size += record->pathText().size() + (collection.kind() == Kind::Services ? 8 : record->body().size() * 5 / 4);
     }
     MembersSource source(collection, members, show, frame);
     if (size > maxWholeBytes) {
@@ -237,8 +230,9 @@ void addNextLink(Response &response, const Read &read, QByteArrayView lastName)
 Response pageResponse(const Read &read, const Members &page, const ShowMember &show)
 {
     auto answer = answerConditions(read.conditions, page.entityTag);
-    Response response
-        = answer ? *std::move(answer) : membersResponse(read.path, RecordQueue(page.records), page.entityTag, show);
+    Response response = answer
+        ? *std::move(answer)
+        : membersResponse(read.path, RecordQueue(page.records), page.entityTag, maxUncachedListBytes, show);
     if (page.more)
         addNextLink(response, read, read.path.keyOf(page.records.back()->pathText()));
     return response;

@@ -18,6 +18,9 @@
 namespace nesoi
 {
 
+/// A list that no cache keeps is made at once up to about this size.
+inline constexpr qsizetype maxUncachedListBytes = 512 * 1024;
+
 /// Caches the last responses for collections, so that the text of a service with 1,000 hosts is created once per change
 /// and not once per request. An entry names the version that it shows, so nothing needs to be invalidated.
 ///
@@ -35,7 +38,11 @@ public:
 
     /// now: returns a time in microseconds. maxBytes: of all responses together. The least recently used ones are
     /// removed first. A larger response is not stored.
-    explicit RepresentationCache(std::function<qint64()> now, qsizetype maxBytes = 16 * 1024 * 1024);
+    explicit RepresentationCache(std::function<qint64()> now, qsizetype maxBytes = usualMaxBytes);
+
+    static constexpr qsizetype usualMaxBytes = 16 * 1024 * 1024;
+    /// Returns the size up to which a list should be made at once. So it can be cached, and clients can share it.
+    [[nodiscard]] qsizetype maxWholeBytes() const { return m_maxWholeBytes; }
 
     /// Returns the response to a read, and calls print only if needed. key: names the text. entityTag, version: the
     /// current ones.
@@ -51,6 +58,7 @@ private:
     [[nodiscard]] std::optional<Response> find(const QByteArray &key, const QByteArray &version, const Read &read);
 
     const std::function<qint64()> m_now;
+    const qsizetype m_maxWholeBytes;
     std::mutex m_mutex;
     QCache<QByteArray, Entry> m_entries;
 };
@@ -70,9 +78,10 @@ struct MembersFrame {
 };
 
 /// Returns the response {"NAME": {the resource}, …} with the names of ResourcePath::keyOf(). A tombstone becomes null.
-/// A large response is made while it is sent. show: null for Record::shownBody().
+/// Beyond about maxWholeBytes, it is made while it is sent. show: null for Record::shownBody().
 [[nodiscard]] Response membersResponse(const ResourcePath &collection, const RecordQueue &members, QByteArray entityTag,
-                                       const ShowMember &show = {}, const MembersFrame &frame = {});
+                                       qsizetype maxWholeBytes = maxUncachedListBytes, const ShowMember &show = {},
+                                       const MembersFrame &frame = {});
 
 /// Returns the response to a read of these members, with the link to the next page. Prints nothing for a 304.
 [[nodiscard]] Response pageResponse(const Read &read, const Members &page, const ShowMember &show = {});

@@ -1,18 +1,18 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/handlers/prometheustargets.h"
-
 #include "common/api/instances/hostattributes.h"
-#include "discovery/hosttable.h"
+#include "discovery/hostlists.h"
 #include "gossip/gossipservice.h"
 #include "resource/canonicaljson.h"
+#include "resource/scalars.h"
 #include "resource/serviceendpoint.h"
 #include "rest/handlers/handlers.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -24,28 +24,27 @@ namespace nesoi
 namespace
 {
 
-constexpr int maxDepth = 1000; ///< Of stored documents, as --max-depth allows.
-
-/// Prints a label. Other characters than letters, digits and underscores become underscores.
-void addLabel(QByteArrayList &labels, QByteArray name, QByteArrayView value)
+/// Appends a label, with a comma unless it is the first. Other characters than letters, digits and underscores become
+/// underscores.
+void addLabel(QByteArray &labels, QByteArray name, QByteArrayView value)
 {
     static constexpr QByteArrayView allowed("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz");
     std::ranges::replace_if(
         name, [](char c) { return !allowed.contains(c); }, '_');
-    labels.append("      \"" + name + "\": " + jsonString(value));
+    labels.append(labels.endsWith('{') ? "\n      \"" : ",\n      \"")
+        .append(name)
+        .append("\": ")
+        .append(jsonString(value));
 }
 
-void addAttributes(QByteArrayList &labels, const Record &host)
+void addAttributes(QByteArray &labels, const Record &host)
 {
-    const auto document = parseCanonicalObject(host.body(), maxDepth);
-    for (const JsonMember &member : document ? document->members : std::vector<JsonMember>()) {
-        using Type = JsonMember::Type;
-        const bool isText = member.type == Type::String;
+    visitTopLevelScalars(host.body(), [&](const Scalar &member) {
+        const QByteArray key = member.key.toByteArray();
         // With updated_at, each heartbeat would make another target. So would each wait for a turn.
-        if (member.key != "updated_at" && member.key != host_attribute::hostsTurn && member.key != "name"
-            && (isText || member.type == Type::Number || member.type == Type::Boolean))
-            addLabel(labels, "__meta_nesoi_attribute_" + member.key, isText ? member.string : member.text);
-    }
+        if (key != "updated_at" && key != host_attribute::hostsTurn && key != "name")
+            addLabel(labels, "__meta_nesoi_attribute_" + key, member.text);
+    });
 }
 
 /// Returns the text of a percent-encoded part of a URL. Bytes that are no UTF-8 are replaced, since labels are text.
@@ -55,7 +54,7 @@ QByteArray percentDecodedText(const QByteArray &encoded)
 }
 
 /// Adds a label for each parameter that can have one. Returns the query that Prometheus builds from these labels.
-QByteArray addParameters(QByteArrayList &labels, const QByteArray &query)
+QByteArray addParameters(QByteArray &labels, const QByteArray &query)
 {
     static const QRegularExpression form(QStringLiteral("[?&]([0-9A-Za-z_]+)=([^&]+)"));
     std::map<QByteArray, QByteArray> parameters;
@@ -71,7 +70,7 @@ QByteArray addParameters(QByteArrayList &labels, const QByteArray &query)
 }
 
 /// Adds the labels from which Prometheus builds the URL. Without a path and a query, the job's metrics_path counts.
-void addUrl(QByteArrayList &labels, const ServiceEndpoint &endpoint, const QByteArray &address)
+void addUrl(QByteArray &labels, const ServiceEndpoint &endpoint, const QByteArray &address)
 {
     const QByteArray path = endpoint.path.isEmpty() && !endpoint.query.isEmpty() ? QByteArray("/") : endpoint.path;
     const QByteArray decodedPath = percentDecodedText(path);
@@ -91,88 +90,91 @@ bool canBeScraped(const ServiceEndpoint &endpoint)
     return endpoint.port != 0 && (endpoint.scheme.isEmpty() || endpoint.scheme == "http" || endpoint.scheme == "https");
 }
 
-QByteArray printHeadOfGroup(const Record &host, const ServiceEndpoint &endpoint)
+/// Appends a group with one target, and a comma in front of it.
+void printTargetGroup(QByteArray &out, const HostTable::Row &row, const Record &host, const ServiceEndpoint &endpoint)
 {
     const QByteArray encodedAddress = endpoint.hostAndPort();
     const QByteArray address = percentDecodedText(encodedAddress); // An IPv6 address may have a zone.
-    QByteArrayList labels;
-    addUrl(labels, endpoint, encodedAddress);
-    addLabel(labels, "__meta_nesoi_service", host.path().subject().name());
-    addLabel(labels, "__meta_nesoi_host", host.name());
-    return "  {\n    \"targets\": [" + jsonString(address) + "],\n    \"labels\": {\n" + labels.join(",\n");
+    out.append(",\n  {\n    \"targets\": [").append(jsonString(address)).append("],\n    \"labels\": {");
+    addUrl(out, endpoint, encodedAddress);
+    addLabel(out, "__meta_nesoi_service", row.service());
+    addLabel(out, "__meta_nesoi_host", row.host());
+    addLabel(out, "__meta_nesoi_alive", row.isAlive ? "true" : "false");
+    addLabel(out, "__meta_nesoi_maintenance", row.hasMaintenance ? "true" : "false");
+    addAttributes(out, host);
+    out.append("\n    }\n  }");
 }
 
 /// Prints a group with one target for each host that has the endpoint.
 class TargetsSource : public BodySource
 {
 public:
-    /// service: empty for all.
-    TargetsSource(HostTables<PrometheusHost> &tables, QByteArray service, QByteArray endpoint, TokenPointer access)
-        : m_tables(tables)
+    /// service: empty for all. restriction: the client's token, or null if it may read all these hosts.
+    TargetsSource(HostLists &lists, QByteArray service, QByteArray endpoint, TokenPointer restriction)
+        : m_lists(lists)
         , m_service(std::move(service))
         , m_endpoint(std::move(endpoint))
-        , m_access(std::move(access))
+        , m_restriction(std::move(restriction))
     {
     }
 
     State read(QByteArray &part) override
     {
-        constexpr size_t chunksAtOnce = 16;
-        if (!m_table)
-            m_table = m_tables.read(m_service);
-        if (!m_table)
+        if (!m_printer && !start())
             return State::More;
-        const size_t end = std::min(m_next + chunksAtOnce, m_table->chunks.size());
-        for (; m_next < end && part.size() < partSize; ++m_next) {
-            for (const Table::Row &row : m_table->chunks[m_next]->rows)
-                print(part, row);
-        }
-        if (m_next < m_table->chunks.size())
+        const qsizetype begin = part.size();
+        const bool isComplete = m_printer->append(
+            part, [this](size_t chunk) { return m_chunks[chunk]->serial; },
+            std::bind_front(&TargetsSource::print, this));
+        if (part.size() > begin && std::exchange(m_isEmpty, false))
+            part[begin] = '[';
+        if (!isComplete)
             return State::More;
         part.append(m_isEmpty ? "[]\n" : "\n]\n");
         return State::Complete;
     }
 
 private:
-    using Table = HostTable<PrometheusHost>;
-
-    void print(QByteArray &out, const Table::Row &row)
+    /// Returns false if the table is not up to date yet.
+    bool start()
     {
-        const auto target = std::ranges::find(row.value.targets, m_endpoint, &PrometheusHost::Target::endpoint);
-        if (target == row.value.targets.end() || (m_access && !mayRead(m_access, row.path())))
-            return;
-        out.append(std::exchange(m_isEmpty, false) ? "[\n" : ",\n").append(target->head);
-        out.append(",\n      \"__meta_nesoi_alive\": ").append(row.state.isAlive ? "\"true\"" : "\"false\"");
-        out.append(",\n      \"__meta_nesoi_maintenance\": ")
-            .append(row.state.hasMaintenance ? "\"true\"" : "\"false\"");
-        out.append(row.value.tail);
+        m_snapshot = m_lists.table().read();
+        if (!m_snapshot)
+            return false;
+        m_chunks = m_service.isEmpty() ? HostTable::Chunks(m_snapshot->byService) : m_snapshot->ofService(m_service);
+        const QByteArray rules = m_restriction ? m_restriction->rules.print() : QByteArray();
+        m_printer.emplace(m_lists, "targets\n" + m_service + '\n' + m_endpoint.toHex() + '\n' + rules, m_chunks);
+        return true;
     }
 
-    HostTables<PrometheusHost> &m_tables;
+    bool print(size_t chunk, QByteArray &out) const
+    {
+        bool isCurrent = true;
+        for (const HostTable::Row &row : m_chunks[chunk]->rows) {
+            if ((!m_service.isEmpty() && row.service() != QByteArrayView(m_service))
+                || !mayRead(m_restriction, row.path))
+                continue;
+            const RecordPointer host = m_lists.table().recordOf(row);
+            isCurrent = isCurrent && host && host->changedAt == row.changedAt;
+            const auto endpoint = host ? findEndpoint(host->body(), m_endpoint) : std::nullopt;
+            if (endpoint && canBeScraped(*endpoint))
+                printTargetGroup(out, row, *host, *endpoint);
+        }
+        return isCurrent;
+    }
+
+    HostLists &m_lists;
     const QByteArray m_service;
     const QByteArray m_endpoint;
-    const TokenPointer m_access;
-    Table::SnapshotPointer m_table; ///< Null until the table is up to date.
-    size_t m_next = 0; ///< The next chunk.
+    const TokenPointer m_restriction;
+    // These are set by start():
+    HostTable::SnapshotPointer m_snapshot;
+    HostTable::Chunks m_chunks;
+    std::optional<HostLists::Printer> m_printer;
     bool m_isEmpty = true; ///< No group was printed yet.
 };
 
 } // namespace
-
-std::optional<PrometheusHost> PrometheusHost::of(const Record &host)
-{
-    PrometheusHost printed;
-    for (const ServiceEndpoint &endpoint : endpointsOf(host.body())) {
-        if (canBeScraped(endpoint))
-            printed.targets.append({endpoint.name, printHeadOfGroup(host, endpoint)});
-    }
-    if (printed.targets.isEmpty())
-        return std::nullopt;
-    QByteArrayList labels{QByteArray()}; // The first label needs a comma, too.
-    addAttributes(labels, host);
-    printed.tail = labels.join(",\n") + "\n    }\n  }";
-    return printed;
-}
 
 /// Returns the hosts of one or all services in the format of Prometheus' http_sd_config, as far as the client may read
 /// them. Dead hosts stay in the list: otherwise an alert for them would end.
@@ -186,8 +188,9 @@ std::optional<Response> getPrometheusTargets(const ApiCall &call)
     const std::optional<QByteArray> service = call.target.value("service");
     if (service && !ResourcePath::isName(*service))
         return Response::of(ResourcePath::services().member(*service).error());
-    const TargetsSource source(*node.prometheus, service.value_or(QByteArray()),
-                               call.target.value("endpoint").value_or("metrics"), call.access);
+    const bool mayReadAll = !call.access || call.access->rules.allowsAllBelow("/srv", Right::Read);
+    const TargetsSource source(*node.hostLists, service.value_or(QByteArray()),
+                               call.target.value("endpoint").value_or("metrics"), mayReadAll ? nullptr : call.access);
     return Response{.source = [source] { return std::make_unique<TargetsSource>(source); }};
 }
 

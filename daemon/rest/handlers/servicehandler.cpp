@@ -4,6 +4,8 @@
 #include "rest/handlers/servicehandler.h"
 
 #include <algorithm>
+#include <memory>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -18,6 +20,8 @@ using PrintedView = RepresentationCache::Printed;
 
 constexpr char preferredState = 'p'; ///< Precedes the state of a service if the client has only its preferred hosts.
 constexpr qsizetype smallSite = 16;
+/// After more changes, a client gets the whole list. Unlike a difference, that needs no memory for each host.
+constexpr qsizetype maxChangesInDifference = 16'384;
 
 HostScope hostScopeOf(const Read &read)
 {
@@ -57,8 +61,9 @@ Response liveHostsResponse(const ServiceIndex &services, RepresentationCache &ca
 {
     const ServiceIndex::Summary now = services.summaryOf(read.path.name(), HostScope::InService);
     return cache.answer(read, read.path.text() + "?alive", now.entityTag, now.entityTag, [&] {
-        const auto [hosts, summary] = services.inService(read.path.name());
-        return PrintedView{summary.entityTag, membersResponse(read.path, hosts, summary.entityTag)};
+        const ServiceIndex::HostList list = services.listOf(read.path.name(), HostScope::InService);
+        const QByteArray &tag = list.summary.entityTag;
+        return PrintedView{tag, membersResponse(read.path, list.hosts, tag, cache.maxWholeBytes())};
     });
 }
 
@@ -80,19 +85,26 @@ Response pageOfHosts(const Read &read, RecordQueue rest)
     return pageResponse(read, page);
 }
 
-/// quotedState: by default, it is the tag.
-PrintedView printDifference(const Read &read, const QByteArray &quotedSince, const ServiceIndex::HostChanges &changes,
-                            const QByteArray &quotedState = {})
+/// Returns the changed hosts, with tombstones for those that the client must remove.
+ServiceIndex::HostList differenceOf(const Read &read, const ServiceIndex::HostChanges &changes)
 {
-    std::vector<RecordPointer> hosts;
+    ServiceIndex::HostList difference{.summary = changes.summary, .latest = changes.latest};
     for (const ServiceIndex::Host &host : changes.hosts) {
         if (host.record && (host.isInService || !read.onlyAlive))
-            hosts.push_back(host.record);
+            difference.hosts.append(host.record);
         else if (host.standIn)
-            hosts.push_back(host.standIn);
-        else if (!changes.isWhole)
-            hosts.emplace_back(Record::create(*read.path.member(host.name), {}, {}, Record::Kind::Tombstone, {}));
+            difference.hosts.append(host.standIn);
+        else
+            difference.hosts.append(
+                RecordPointer(Record::create(*read.path.member(host.name), {}, {}, Record::Kind::Tombstone, {})));
     }
+    return difference;
+}
+
+/// quotedSince: "null" if the changes are the whole list. quotedState: by default, it is the tag.
+PrintedView printDifference(const RepresentationCache &cache, const Read &read, const QByteArray &quotedSince,
+                            const ServiceIndex::HostList &changes, const QByteArray &quotedState = {})
+{
     const QByteArray tag = firstPart(changes.summary.entityTag);
     const QByteArray &state = quotedState.isEmpty() ? tag : quotedState;
     QByteArray latest = "null";
@@ -100,9 +112,10 @@ PrintedView printDifference(const Read &read, const QByteArray &quotedSince, con
         latest = R"({"host": ")" + changes.latest->name().toByteArray() + R"(", "time": ")"
             + changes.latest->time.toUpdatedAt() + "\"}";
     }
-    const QByteArray head = "{\"state\": " + state + ", \"since\": " + (changes.isWhole ? "null" : quotedSince)
-        + ", \"latest\": " + latest + ", \"hosts\": ";
-    return {versionOfSummary(changes.summary), membersResponse(read.path, RecordQueue(hosts), tag, {}, {head, "}\n"})};
+    const QByteArray head
+        = "{\"state\": " + state + ", \"since\": " + quotedSince + ", \"latest\": " + latest + ", \"hosts\": ";
+    return {versionOfSummary(changes.summary),
+            membersResponse(read.path, changes.hosts, tag, cache.maxWholeBytes(), {}, {head, "}\n"})};
 }
 
 /// A state is a hash of the hosts, not a position in a log. So it means the same on each node and after a restart, and
@@ -118,36 +131,34 @@ Response differenceResponse(const ServiceIndex &services, RepresentationCache &c
     const QByteArray key = read.path.text() + (read.onlyAlive ? "?alive&" : "?") + QByteArray::number(stamp);
     read.conditions.keepFirstParts(); // The client may have the tag of a plain list.
     return withWeakTag(cache.answer(read, key, firstPart(now.entityTag), versionOfSummary(now), [&] {
-        return printDifference(read, quotedSince, services.hostsSince(name, stamp, scope));
+        const ServiceIndex::HostChanges changes = services.changesSince(name, stamp, maxChangesInDifference, scope);
+        return changes.isWhole ? printDifference(cache, read, "null", services.listOf(name, scope))
+                               : printDifference(cache, read, quotedSince, differenceOf(read, changes));
     }));
 }
 
-/// Changed hosts without the label count as removed, because they may have had it. since: 0 for the whole list.
-ServiceIndex::HostChanges preferredHostsSince(const ServiceIndex &services, const Read &read, ServiceIndex::Stamp since,
-                                              const ServiceIndex::LabelledHosts &found)
+/// Changed hosts without the label count as removed, because they may have had it. Returns nothing if the client needs
+/// the whole list.
+std::optional<ServiceIndex::HostList> preferredHostsSince(const ServiceIndex &services, const Read &read,
+                                                          ServiceIndex::Stamp since,
+                                                          const ServiceIndex::HostList &found)
 {
-    ServiceIndex::HostChanges changes;
-    if (since != 0)
-        changes = services.hostsSince(read.path.name(), since, HostScope::InService);
-    if (since == 0 || changes.isWhole || changes.summary.stamp != found.summary.stamp) {
-        changes = {.isWhole = true, .latest = found.latest};
-        for (RecordQueue rest = found.hosts; !rest.isEmpty();)
-            changes.hosts.push_back({.name = {}, .record = rest.takeFirst(), .isInService = true});
-    } else {
-        for (ServiceIndex::Host &host : changes.hosts) {
-            if (!host.record || !host.isInService
-                || std::ranges::count(preferableLabelsOf(*host.record), QByteArrayView(read.preferredLabel)) == 0)
-                host = {.name = host.name};
-        }
+    ServiceIndex::HostChanges changes = services.changesSince(read.path.name(), since, maxChangesInDifference);
+    if (changes.isWhole || changes.summary.stamp != found.summary.stamp)
+        return std::nullopt;
+    for (ServiceIndex::Host &host : changes.hosts) {
+        if (!host.record || !host.isInService
+            || std::ranges::count(preferableLabelsOf(*host.record), QByteArrayView(read.preferredLabel)) == 0)
+            host = {.name = host.name};
     }
     changes.summary = found.summary;
-    return changes;
+    return differenceOf(read, changes);
 }
 
 /// Returns nothing if no host that the client could get has the label. All such clients share the usual response.
 std::optional<Response> preferredHostsResponse(const ServiceIndex &services, RepresentationCache &cache, Read read)
 {
-    ServiceIndex::LabelledHosts found = services.withLabel(read.path.name(), read.preferredLabel);
+    ServiceIndex::HostList found = services.withLabel(read.path.name(), read.preferredLabel);
     while (!found.hosts.isEmpty() && !isOnSomePage(read, *found.hosts.first()))
         found.hosts.takeFirst();
     if (found.hosts.isEmpty())
@@ -159,7 +170,7 @@ std::optional<Response> preferredHostsResponse(const ServiceIndex &services, Rep
     const QByteArray &tag = found.summary.entityTag;
     if (!read.since)
         return cache.answer(read, key, tag, tag, [&] {
-            return PrintedView{tag, membersResponse(read.path, found.hosts, tag)};
+            return PrintedView{tag, membersResponse(read.path, found.hosts, tag, cache.maxWholeBytes())};
         });
     read.conditions.keepFirstParts();
     // Most changes are in other sites. So for a small site, the whole list is cheaper.
@@ -169,8 +180,9 @@ std::optional<Response> preferredHostsResponse(const ServiceIndex &services, Rep
         : 0;
     return withWeakTag(
         cache.answer(read, key + '&' + QByteArray::number(stamp), firstPart(tag), versionOfSummary(found.summary), [&] {
-            return printDifference(read, '"' + *read.since + '"', preferredHostsSince(services, read, stamp, found),
-                                   firstPart(found.serviceTag).insert(1, preferredState));
+            const auto difference = preferredHostsSince(services, read, stamp, found);
+            return printDifference(cache, read, difference ? QByteArray('"' + *read.since + '"') : QByteArray("null"),
+                                   difference.value_or(found), firstPart(found.serviceTag).insert(1, preferredState));
         }));
 }
 
@@ -184,9 +196,33 @@ bool mayReadSomeHost(const Store &store, const Read &read, const QByteArray &nam
                                [&](const RecordPointer &host) { return mayRead(read.access, host->pathText()); });
 }
 
-/// Returns {"NAME": {}, …}.
-Response printServiceNames(const Store &store, const ServiceIndex &services, const Read &read)
+/// Prints {"NAME": {}, …}.
+class ServiceNamesSource : public BodySource
 {
+public:
+    explicit ServiceNamesSource(std::vector<QByteArray> names)
+        : m_names(std::make_shared<const std::vector<QByteArray>>(std::move(names)))
+    {
+    }
+
+    State read(QByteArray &part) override
+    {
+        for (const qsizetype end = part.size() + partSize; m_next < m_names->size() && part.size() < end; ++m_next)
+            part.append(m_next == 0 ? "{\n  \"" : ",\n  \"").append((*m_names)[m_next]).append("\": {}");
+        if (m_next < m_names->size())
+            return State::More;
+        part.append(m_names->empty() ? "{}\n" : "\n}\n");
+        return State::Complete;
+    }
+
+private:
+    std::shared_ptr<const std::vector<QByteArray>> m_names;
+    size_t m_next = 0;
+};
+
+Response printServiceNames(const Store &store, const ServiceIndex &services, const Read &read, qsizetype maxWholeBytes)
+{
+    constexpr qsizetype bytesAroundName = 10;
     std::vector<QByteArray> names = services.servicesSince(0).names;
     std::erase_if(names, [&](const QByteArray &name) {
         return !name.startsWith(read.selection.prefix) || name <= read.selection.after
@@ -198,12 +234,16 @@ Response printServiceNames(const Store &store, const ServiceIndex &services, con
         addNextLink(response, read, names.back());
         hash.add("/more");
     }
+    qsizetype size = 0;
     for (const QByteArray &name : names) {
-        response.body += (response.body.isEmpty() ? "{\n  \"" : ",\n  \"") + name + "\": {}";
+        size += name.size() + bytesAroundName;
         hash.add(name);
     }
-    response.body += names.empty() ? "{}\n" : "\n}\n";
     response.entityTag = hash.entityTag();
+    ServiceNamesSource source(std::move(names));
+    if (size > maxWholeBytes)
+        response.source = [source] { return std::make_unique<ServiceNamesSource>(source); };
+    while (!response.source && source.read(response.body) == BodySource::State::More) { }
     return response;
 }
 
@@ -211,12 +251,12 @@ Response serviceNamesResponse(const Store &store, const ServiceIndex &services, 
                               const Read &read)
 {
     if (!read.isWhole()) {
-        const Response response = printServiceNames(store, services, read);
+        const Response response = printServiceNames(store, services, read, maxUncachedListBytes);
         return answerConditions(read.conditions, response.entityTag).value_or(response);
     }
     const QByteArray tag = services.namesTag();
     return cache.answer(read, read.path.text() + "?names", tag, tag, [&] {
-        const Response response = printServiceNames(store, services, read);
+        const Response response = printServiceNames(store, services, read, cache.maxWholeBytes());
         return PrintedView{response.entityTag, response};
     });
 }
@@ -241,7 +281,7 @@ std::optional<Response> getServiceView(const Store &store, const ServiceIndex &s
         return differenceResponse(services, cache, read, *read.since);
     if (read.onlyAlive)
         return read.isWhole() ? liveHostsResponse(services, cache, read)
-                              : pageOfHosts(read, services.inService(read.path.name()).first);
+                              : pageOfHosts(read, services.listOf(read.path.name(), HostScope::InService).hosts);
     return std::nullopt;
 }
 
