@@ -330,7 +330,7 @@ struct ClusterParts {
         , schemaChecker(data.store, gossip, port.budget.memory)
         , writes(data.store, schemaChecker, gossip.writes(), *data.writer)
         , secretKeys(data.store, keys.secrets, gossip, keys.security)
-        , history(options.dataFile, data.store, gossip, keys.security, *data.writer)
+        , history(options.dataFile, data.store, gossip, keys.security, *data.writer, port.budget.memory)
     {
     }
 

@@ -208,23 +208,6 @@ Result<SecretPins, Problem> choosePinsAndMarks(const Store &store, PinChooser ch
     return pins;
 }
 
-constexpr std::array kindsWithPins{ResourceKind::Application, ResourceKind::Rollout, ResourceKind::Proposal};
-
-/// Returns the pins of a record that count as a SecretUse.
-SecretPins pinsInUse(const Record &record)
-{
-    if (record.pathKind() == ResourceKind::Application)
-        return secretPinsIn(record.body());
-    if (record.pathKind() == ResourceKind::Rollout) {
-        const bool hasEnded = rolloutStateOf(record.body()) > RolloutState::Promoting;
-        const auto rollout = hasEnded ? std::nullopt : Rollout::parse(record);
-        return rollout ? secretPinsIn(rollout->candidate.text) : SecretPins();
-    }
-    const bool waits = proposalStateOf(record.body()) == ProposalState::Waiting;
-    const auto proposal = waits ? RolloutProposal::parse(record) : std::nullopt;
-    return proposal ? secretPinsIn(proposal->candidate.text) : SecretPins();
-}
-
 } // namespace
 
 bool mentionsSecrets(QByteArrayView text)
@@ -242,6 +225,23 @@ SecretPins secretPinsIn(QByteArrayView text)
 SecretNames secretMarksIn(QByteArrayView text)
 {
     return secretMarksOf(parsePinsMember(text));
+}
+
+SecretNames secretsReferredInText(QByteArrayView text)
+{
+    SecretNames names;
+    for (const QByteArrayView member : {"config", "for"}) {
+        const QByteArrayView nested = nestedValueIn(text, member);
+        const std::string_view lines = asStd(nested.isEmpty() ? topLevelMember(text, member) : nested);
+        for (size_t at = 0; (at = lines.find(secretReferenceStart, at)) != std::string_view::npos;) {
+            const size_t begin = lines.rfind('\n', at) + 1;
+            at = std::min(lines.find('\n', at), lines.size());
+            const std::string line(lines.substr(begin, at - begin - (lines[at - 1] == ',' ? 1 : 0)));
+            const ConfigValue element = parseJsonOrNull('[' + line + ']');
+            names.merge(secretsReferredIn(element.children.empty() ? parseJsonOrNull('{' + line + '}') : element));
+        }
+    }
+    return names;
 }
 
 Result<Document, Problem> pinSecrets(const Store &store, Document application, const RecordPointer &base,
@@ -302,16 +302,18 @@ bool hasUnpinnedReference(QByteArrayView text)
                                [&](const std::string &key) { return !pins.contains(key) && !marks.contains(key); });
 }
 
-SecretUses usesOfSecrets(const Store &store)
+SecretPins pinsInUse(const Record &record)
 {
-    SecretUses uses;
-    for (const ResourceKind kind : kindsWithPins) {
-        for (const RecordPointer &record : store.liveRecords(kind)) {
-            for (const auto &[name, id] : pinsInUse(*record))
-                uses[name].push_back({record->path(), id});
-        }
+    if (record.pathKind() == ResourceKind::Application)
+        return secretPinsIn(record.body());
+    if (record.pathKind() == ResourceKind::Rollout) {
+        const bool hasEnded = rolloutStateOf(record.body()) > RolloutState::Promoting;
+        const auto rollout = hasEnded ? std::nullopt : Rollout::parse(record);
+        return rollout ? secretPinsIn(rollout->candidate.text) : SecretPins();
     }
-    return uses;
+    const bool waits = proposalStateOf(record.body()) == ProposalState::Waiting;
+    const auto proposal = waits ? RolloutProposal::parse(record) : std::nullopt;
+    return proposal ? secretPinsIn(proposal->candidate.text) : SecretPins();
 }
 
 std::vector<SecretUse> usesOfSecret(const Store &store, const ResourcePath &secret)

@@ -7,6 +7,7 @@
 #include "resource/document.h"
 #include "store/store.h"
 
+#include <array>
 #include <map>
 #include <vector>
 
@@ -31,6 +32,8 @@ struct PinChoice {
 /// These return the pins and marks in the canonical text of an application, without parsing all of it.
 [[nodiscard]] SecretPins secretPinsIn(QByteArrayView text);
 [[nodiscard]] SecretNames secretMarksIn(QByteArrayView text);
+/// Like secretsReferredBy(), but it parses only the lines of the canonical text that have a reference.
+[[nodiscard]] SecretNames secretsReferredInText(QByteArrayView text);
 
 /// Returns an application with one pin for each of its references, or why that is not possible.
 /// base: the application that it replaces; null if there is none.
@@ -63,7 +66,9 @@ struct SecretUse {
 
 using SecretUses = std::map<std::string, std::vector<SecretUse>>; ///< By the names of the secrets.
 
-[[nodiscard]] SecretUses usesOfSecrets(const Store &store);
+inline constexpr std::array kindsWithPins{ResourceKind::Application, ResourceKind::Rollout, ResourceKind::Proposal};
+/// Returns the pins of a record of these kinds that count as a SecretUse.
+[[nodiscard]] SecretPins pinsInUse(const Record &record);
 /// Returns the uses of one secret, without reading the applications that have no pin of it.
 [[nodiscard]] std::vector<SecretUse> usesOfSecret(const Store &store, const ResourcePath &secret);
 

@@ -25,10 +25,12 @@ constexpr int historyIdleMs = 60'000;
 } // namespace
 
 HistoryAccess::HistoryAccess(QString dataFile, const Store &nodeStore, const GossipService &nodeGossip,
-                             PeerSecurity &security, Writer &nodeWriter, std::atomic<bool> &isDamaged)
+                             PeerSecurity &security, Writer &nodeWriter, WorkingMemory &nodeMemory,
+                             std::atomic<bool> &isDamaged)
     : store(nodeStore)
     , gossip(nodeGossip)
     , writer(nodeWriter)
+    , memory(nodeMemory)
     , cluster(clusterHash(nodeGossip.view()->cluster))
     , m_dataFile(std::move(dataFile))
     , m_isDamaged(isDamaged)

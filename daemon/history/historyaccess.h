@@ -25,6 +25,7 @@ namespace nesoi
 class GossipService;
 class PeerSecurity;
 class Store;
+class WorkingMemory;
 class Writer;
 
 /// The other members that may have versions.
@@ -44,7 +45,7 @@ public:
     static constexpr size_t maxAskedMembers = 8; ///< At once.
 
     HistoryAccess(QString dataFile, const Store &nodeStore, const GossipService &nodeGossip, PeerSecurity &security,
-                  Writer &nodeWriter, std::atomic<bool> &isDamaged);
+                  Writer &nodeWriter, WorkingMemory &nodeMemory, std::atomic<bool> &isDamaged);
     ~HistoryAccess() override;
 
     /// Returns the reader of the data file. It is valid until control returns to the event loop.
@@ -63,6 +64,7 @@ public:
     const Store &store;
     const GossipService &gossip;
     Writer &writer;
+    WorkingMemory &memory;
     const quint64 cluster; ///< clusterHash().
 
 private:

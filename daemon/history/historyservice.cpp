@@ -8,6 +8,7 @@
 #include "history/historycodec.h"
 #include "history/historycopier.h"
 #include "history/pagedescriber.h"
+#include "http/workingmemory.h"
 #include "rollout/records/rollout.h"
 #include "storage/writer.h"
 #include "store/recordfields.h"
@@ -231,6 +232,27 @@ void rebuildState(HistoryAccess &access, const StateQuery &query, const std::sha
     std::make_shared<StateSearch>(access, query, print)->start();
 }
 
+/// Reads texts for another member. If memory is short, it leaves out those after the first megabytes.
+std::optional<QByteArray> respondWithTexts(HistoryAccess &access, HistoryReader &reader,
+                                           std::span<const VersionName> names, WireFormat format)
+{
+    constexpr qint64 copies = 4; // The records, the growing response, and its encryption.
+    MemoryReservation reservation(access.memory);
+    std::vector<RecordPointer> records;
+    qint64 bytes = 0;
+    for (const VersionName &name : names) {
+        // Compat(0.1.0): VersionSource::readByName() asks for less, and takes a missing text for a deleted one.
+        if (bytes > 2 * qint64(HistoryReader::maxTextBytes) && reservation.growTo(copies * bytes))
+            break;
+        const auto found = reader.read({&name, 1});
+        if (!found)
+            return std::nullopt;
+        for (const RecordPointer &record : *found)
+            bytes += records.emplace_back(record)->body().size();
+    }
+    return encode(records, format);
+}
+
 std::optional<QByteArray> respondFromFile(HistoryAccess &access, const QByteArray &request)
 {
     const auto decoded = decodeHistoryRequest(request, access.cluster);
@@ -251,15 +273,14 @@ std::optional<QByteArray> respondFromFile(HistoryAccess &access, const QByteArra
         const auto records = (*reader)->readRows(*sequences);
         return records ? std::optional(encodeRows(*records)) : std::nullopt;
     }
-    const auto records = (*reader)->read(std::get<std::vector<VersionName>>(*decoded));
-    return records ? std::optional(encode(*records, historyFormatOf(request))) : std::nullopt;
+    return respondWithTexts(access, **reader, std::get<std::vector<VersionName>>(*decoded), historyFormatOf(request));
 }
 
 } // namespace
 
 HistoryService::HistoryService(const QString &dataFile, const Store &store, const GossipService &gossip,
-                               PeerSecurity &security, Writer &writer)
-    : m_access(std::make_unique<HistoryAccess>(dataFile, store, gossip, security, writer, m_isDamaged))
+                               PeerSecurity &security, Writer &writer, WorkingMemory &memory)
+    : m_access(std::make_unique<HistoryAccess>(dataFile, store, gossip, security, writer, memory, m_isDamaged))
 {
     auto *copier = new HistoryCopier(*m_access, m_isCopied);
     m_thread.setObjectName(u"history"_s); // Becomes the thread's name.
@@ -334,8 +355,12 @@ void HistoryService::rebuild(const StateQuery &query, const std::function<void(R
     const qint64 bytes
         = StateSearch::memoryFor(size.of(ResourceKind::Application) + size.of(ResourceKind::Schema)
                                  + size.of(ResourceKind::Host) + size.of(ResourceKind::Hook) + size.tombstones);
+    const auto memory = std::make_shared<MemoryReservation>(m_access->memory);
+    if (const auto problem = memory->growTo(bytes))
+        return m_access->post([answer, problem] { answer(*problem); });
     const qint64 before = m_reservedBytes->fetch_add(bytes);
-    std::shared_ptr<void> reservation(nullptr, [reserved = m_reservedBytes, bytes](void *) { *reserved -= bytes; });
+    std::shared_ptr<void> reservation(nullptr,
+                                      [reserved = m_reservedBytes, bytes, memory](void *) { *reserved -= bytes; });
     if (before > 0 && before + bytes > maxReservedBytes)
         reservation.reset();
     run<Rebuilt>(m_waiting, answer, tooManyReaders(), [this, query, reservation, answer] {

@@ -30,6 +30,7 @@ namespace nesoi
 class GossipService;
 class HistoryAccess;
 class PeerSecurity;
+class WorkingMemory;
 class Writer;
 
 /// The versions that a HistoryQuery selects.
@@ -63,7 +64,7 @@ class HistoryService
 public:
     /// The data file must be open. All references must outlive this object.
     HistoryService(const QString &dataFile, const Store &store, const GossipService &gossip, PeerSecurity &security,
-                   Writer &writer);
+                   Writer &writer, WorkingMemory &memory);
     ~HistoryService();
 
     void start();
@@ -86,7 +87,7 @@ public:
     /// Calls scanForVersionJumps().
     void findJumps(const std::function<void(VersionJumps &&)> &answer);
 
-    /// Begins to print a state of the past. Refuses this before any work if others need too much memory.
+    /// Begins to print a state of the past. Refuses this before any work if there is too little memory.
     using Rebuilt = Result<RebuiltState, Problem>;
     void rebuild(const StateQuery &query, const std::function<void(Rebuilt &&)> &answer);
     /// Calls StatePrinter::print().

@@ -9,6 +9,8 @@
 #include "common/files/formats/format.h"
 #include "history/historyaccess.h"
 #include "resource/canonicaljson.h"
+#include "resource/jsonshape.h"
+#include "rollout/records/recordmembers.h"
 #include "store/bypass.h"
 #include "store/entitytag.h"
 
@@ -30,6 +32,19 @@ namespace
 constexpr qsizetype maxDescribedBytes = 2 * 1024 * 1024;
 constexpr size_t maxMissingTexts = 32;
 constexpr size_t maxMaskingSchemas = 20;
+
+/// Parses what a list needs of a rollout or a proposal. The candidate is not among it, because that may be large.
+ConfigValue parseListedMembers(QByteArrayView text)
+{
+    ConfigValue members{ConfigValue::Type::Object};
+    for (const char *name : {"approvals", "approved_by", "base_tag", "client", "detail", "ended_at", "failure",
+                             "reason", "rejected_by", "state", "step", "steps", "urgent"}) {
+        const QByteArrayView nested = nestedValueIn(text, name);
+        if (auto value = parseStrictJson(asStd(nested.isEmpty() ? topLevelMember(text, name) : nested)))
+            members.set(name, *std::move(value));
+    }
+    return members;
+}
 
 /// Returns the members of a rollout or a proposal that a list shows. isCurrent: no later one has replaced it.
 QJsonObject summarizeRollout(const ConfigValue &record, bool isCurrent)
@@ -60,6 +75,7 @@ PageDescriber::PageDescriber(HistoryAccess &access, HistoryQuery query, bool fin
     , m_query(std::move(query))
     , m_findsKeys(findsKeys)
     , m_page(std::move(page))
+    , m_reservation(access.memory)
 {
     if (const auto reader = access.reader(); reader && findsKeys)
         m_schemas = (*reader)->schemaVersions();
@@ -74,8 +90,10 @@ std::vector<VersionName> PageDescriber::begin()
             break;
         }
         m_details.push_back(describe(version));
-        if (m_missing.size() > missing)
+        if (m_missing.size() > missing) {
             m_unfinished.insert(m_details.size() - 1);
+            m_bytes += qsizetype(std::min<quint64>(version.size, maxDescribedBytes)); // The other members send it.
+        }
     }
     m_page.versions.resize(m_details.size());
     return m_missing;
@@ -109,6 +127,8 @@ HistoryPage PageDescriber::finish()
 
 std::optional<QJsonObject> PageDescriber::describe(const Version &version)
 {
+    m_valueBytes = 0;
+    m_lacksMemory = false;
     const ResourcePath path = version.record->path();
     if (m_query.kinds.adds(path.kind()))
         return describeRollout(version);
@@ -125,7 +145,9 @@ std::optional<QJsonObject> PageDescriber::describeRollout(const Version &version
 {
     if (version.isOverwritten || version.record->isTombstone())
         return std::nullopt;
-    const ConfigValue record = read(version.record->path(), version.record->version()).value_or(ConfigValue());
+    const RecordPointer stored = readRecord({version.record->path(), version.record->version()});
+    const QByteArrayView text = stored ? stored->body() : QByteArrayView();
+    const ConfigValue record = parseListedMembers(text);
     if (parseProposalState(record.at("state").text) == ProposalState::Started) // The rollout stands for its proposal.
         return std::nullopt;
     QJsonObject details;
@@ -133,7 +155,9 @@ std::optional<QJsonObject> PageDescriber::describeRollout(const Version &version
         const ResourcePath application = version.record->path().subject();
         const auto base = parseRecordTag(toByteArray(record.at("base_tag").text));
         const bool mayRead = m_query.access.allows(Right::Read, application.text());
-        details = describeKeys(application, mayRead ? read(application, base) : Text(), record.at("application"));
+        const QByteArrayView candidate = nestedValueIn(text, "application");
+        details = describeKeys(application, mayRead ? read(application, base) : Text(),
+                               candidate.isEmpty() ? ConfigValue() : parse(candidate));
     }
     QJsonObject summary = summarizeRollout(record, version.isCurrent);
     // The leader writes most states, so only the text tells who has asked for the rollout, and why.
@@ -153,10 +177,11 @@ std::optional<QJsonObject> PageDescriber::describeRollout(const Version &version
 
 QJsonObject PageDescriber::describeKeys(const ResourcePath &path, Text before, Text after)
 {
-    if (!before || !after)
-        return {{u"keys"_s, QJsonArray()}, {u"keys_incomplete"_s, true}};
     const bool isApplication = path.kind() == ResourceKind::Application;
-    const std::vector<ConfigValue> schemas = isApplication ? readSchemas(path) : std::vector<ConfigValue>();
+    const std::vector<ConfigValue> schemas
+        = isApplication && before && after ? readSchemas(path) : std::vector<ConfigValue>();
+    if (!before || !after || m_lacksMemory) // Without one of the schemas, a key might show a secret.
+        return {{u"keys"_s, QJsonArray()}, {u"keys_incomplete"_s, true}};
     Secrets secrets;
     for (ConfigValue *document : {&*before, &*after}) {
         for (const QByteArrayView name : path.traits().addedMembers)
@@ -196,20 +221,34 @@ std::vector<ConfigValue> PageDescriber::readSchemas(const ResourcePath &applicat
 
 PageDescriber::Text PageDescriber::read(const ResourcePath &path, const std::optional<RecordVersion> &version)
 {
-    if (!version)
+    const RecordPointer record = version ? readRecord({path, *version}) : RecordPointer();
+    if (!record)
         return std::nullopt;
-    const VersionName name{path, *version};
+    return record->traits().show ? parse(record->shownBody()) : parse(record->body());
+}
+
+/// Returns null if the text is missing, and notes that.
+RecordPointer PageDescriber::readRecord(const VersionName &name)
+{
     const auto reader = m_access.reader();
     const auto found = reader ? (*reader)->read({&name, 1}) : reader.error();
-    const RecordPointer record = found && !found->empty() ? found->front() : m_received[name];
-    if (!record) {
+    RecordPointer record = found && !found->empty() ? found->front() : m_received[name];
+    if (record)
+        m_bytes += record->body().size();
+    else
         m_missing.push_back(name);
+    return record;
+}
+
+PageDescriber::Text PageDescriber::parse(QByteArrayView text)
+{
+    m_valueBytes += JsonShape::of(text).treeBytes();
+    m_lacksMemory = m_lacksMemory || m_reservation.growTo(m_valueBytes).has_value();
+    if (m_lacksMemory)
         return std::nullopt;
-    }
-    m_bytes += record->body().size();
     ParseLimits limits;
     ++limits.maxDepth; // A rollout encloses its application.
-    auto value = parseStrictJson(asStd(record->shownBody()), limits);
+    auto value = parseStrictJson(asStd(text), limits);
     return value ? Text(*std::move(value)) : std::nullopt;
 }
 

@@ -5,6 +5,7 @@
 
 #include "common/values/value.h"
 #include "history/historyservice.h"
+#include "http/workingmemory.h"
 
 #include <QHash>
 #include <QJsonObject>
@@ -21,6 +22,7 @@ class HistoryAccess;
 
 /// Adds to a page of versions what only their texts tell: the changed keys, and the outcomes of rollouts. Of each
 /// rollout, only the last state stays in the page. To bound the work, it ends the page after some megabytes of text.
+/// If the values of a version need more memory than is free, its keys are marked as incomplete.
 ///
 /// Threads: "history".
 class PageDescriber
@@ -43,6 +45,8 @@ private:
     [[nodiscard]] QJsonObject describeKeys(const ResourcePath &path, Text before, Text after);
     [[nodiscard]] std::vector<ConfigValue> readSchemas(const ResourcePath &application);
     [[nodiscard]] Text read(const ResourcePath &path, const std::optional<RecordVersion> &version);
+    [[nodiscard]] RecordPointer readRecord(const VersionName &name);
+    [[nodiscard]] Text parse(QByteArrayView text);
 
     HistoryAccess &m_access;
     const HistoryQuery m_query;
@@ -54,6 +58,9 @@ private:
     std::map<VersionName, RecordPointer> m_received;
     QHash<ResourcePath, std::vector<VersionName>> m_schemas;
     qsizetype m_bytes = 0; ///< Of the texts that were read, and the keys that were found.
+    MemoryReservation m_reservation;
+    qint64 m_valueBytes = 0; ///< What the values of the present version need.
+    bool m_lacksMemory = false; ///< For the present version.
 };
 
 } // namespace nesoi

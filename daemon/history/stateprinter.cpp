@@ -39,15 +39,19 @@ void StatePrinter::print(const Done &done)
 
 void StatePrinter::printResources(const Done &done)
 {
-    while (m_waiting || !m_rest.isEmpty()) {
+    while (m_printer.hasSlices() || m_waiting || !m_rest.isEmpty()) {
         if (m_part.size() >= BodySource::partSize)
             return done(StatePart{.text = std::exchange(m_part, {})});
+        if (m_printer.hasSlices()) {
+            m_printer.addSlice(m_part);
+            continue;
+        }
         const RecordPointer current = m_waiting ? std::exchange(m_waiting, {}) : m_query.takeFirst(m_rest);
         if (!current)
             continue;
         if (current->changedAt <= m_query.at) {
             if (!current->isTombstone())
-                m_printer.add(m_part, *current);
+                m_printer.add(m_part, current);
             continue;
         }
         if (const TextPlace place = m_plan->places[m_position]; place.kind >= TextPlace::InRow) {
@@ -60,7 +64,7 @@ void StatePrinter::printResources(const Done &done)
             texts.pop_front();
             if (!old || old->pathText() != current->pathText() || old->time > m_query.at || old->isTombstone())
                 return done(std::nullopt);
-            m_printer.add(m_part, *old);
+            m_printer.add(m_part, old);
         }
         ++m_position;
     }

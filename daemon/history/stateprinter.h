@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "history/slicedexport.h"
 #include "history/statesearch.h"
 #include "store/exportdocument.h"
 
@@ -48,7 +49,7 @@ private:
     const StateQuery m_query;
     const std::shared_ptr<StatePlan> m_plan;
     const std::shared_ptr<void> m_reservation;
-    ExportPrinter m_printer;
+    SlicedExport m_printer;
     ExportRecords m_rest; ///< The records that are not printed yet.
     RecordPointer m_waiting; ///< Taken from these; its old text is being read.
     size_t m_position = 0; ///< In StatePlan::places.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "gossip/gossipservice.h"
+#include "history/slicedexport.h"
 #include "resource/pathfilter.h"
 #include "rest/handlers/handlers.h"
 #include "rest/streams/eventfilter.h"
@@ -16,7 +17,7 @@ namespace
 class ExportSource : public BodySource
 {
 public:
-    ExportSource(ExportRecords records, ExportPrinter printer)
+    ExportSource(ExportRecords records, SlicedExport printer)
         : m_records(std::move(records))
         , m_printer(std::move(printer))
     {
@@ -26,19 +27,23 @@ public:
     {
         constexpr int maxSteps = 2000; // Also limits the time for records that are not selected.
         for (int step = 0; step < maxSteps && part.size() < partSize; ++step) {
+            if (m_printer.hasSlices()) {
+                m_printer.addSlice(part);
+                continue;
+            }
             if (m_records.isEmpty()) {
                 m_printer.finish(part);
                 return State::Complete;
             }
             if (const RecordPointer record = m_records.takeFirst())
-                m_printer.add(part, *record);
+                m_printer.add(part, record);
         }
         return State::More;
     }
 
 private:
     ExportRecords m_records;
-    ExportPrinter m_printer;
+    SlicedExport m_printer;
 };
 
 } // namespace
@@ -48,8 +53,8 @@ std::optional<Response> getExport(const ApiCall &call)
     auto filter = EventFilter::of(call.target);
     if (!filter)
         return Response::of(filter.error());
-    const ExportPrinter printer(call.node.gossip.view()->cluster,
-                                HybridTime::fromMicroseconds(call.node.liveness.now()).toUpdatedAt());
+    const SlicedExport printer(call.node.gossip.view()->cluster,
+                               HybridTime::fromMicroseconds(call.node.liveness.now()).toUpdatedAt());
     const ExportRecords records(call.node.store, withAllBelow(std::move(filter->paths)));
     return Response{.source = [records, printer] { return std::make_unique<ExportSource>(records, printer); }};
 }

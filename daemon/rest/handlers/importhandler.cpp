@@ -35,12 +35,14 @@ public:
 
 private:
     [[nodiscard]] ExportReader openReader(const Spool &file, std::optional<Problem> &interruption);
+    [[nodiscard]] std::optional<Problem> reserve(const QByteArray &key, QByteArrayView text);
     [[nodiscard]] Result<PendingWrite, Problem> parse(const QByteArray &key, QByteArrayView text);
     [[nodiscard]] std::optional<Problem> write(PendingWrite &&change);
     [[nodiscard]] bool hasWarnings(Document &application, const TokenPointer &access) const;
 
     const NodeContext &m_node;
     Pass &m_pass;
+    qint64 m_bufferedBytes = 0; ///< Read since the end of the last resource.
     SomePaths m_mismatches; // Compat(0.1.0): Applications whose `config` disagrees with their file.
     SomePaths m_unsigned;
     SomePaths m_unpinned;
@@ -54,6 +56,8 @@ ExportReader Import::openReader(const Spool &file, std::optional<Problem> &inter
     const auto input = [this, &file, &interruption, position = qint64(0)]() mutable {
         const auto bytes = file.read(position);
         interruption = bytes ? m_pass.advance(position, file.size()) : bytes.error();
+        if (!interruption) // The buffer grows, and an entry that is no resource is parsed without a visit.
+            interruption = m_pass.memory().prepare(4 * std::exchange(m_bufferedBytes, m_bufferedBytes + bytes->size()));
         position += interruption ? 0 : bytes->size();
         return interruption ? QByteArray() : *bytes;
     };
@@ -67,8 +71,11 @@ std::optional<Problem> Import::read(const Spool &file)
     if (m_pass.phase() != Pass::Phase::Checking)
         reader.skipDuplicateCheck();
     const auto error = reader.read([&](const QByteArray &path, QByteArrayView text) -> std::optional<ExportError> {
+        m_bufferedBytes = 0;
         if (m_pass.phase() == Pass::Phase::Schemas && !path.startsWith("/app/"))
             return std::nullopt;
+        if (const auto problem = reserve(path, text))
+            return ExportError{*problem};
         auto change = parse(path, text);
         if (!change) {
             const auto syntax = reader.checkSyntax(maxStoredDepth);
@@ -107,6 +114,17 @@ std::optional<Problem> Import::read(const Spool &file)
     if (const QByteArray gaps = reader.member("gaps").text; !gaps.isEmpty() && gaps != "[]")
         m_pass.warn("incomplete-file", "The file is incomplete: its field `gaps` lists what is missing.");
     return std::nullopt;
+}
+
+std::optional<Problem> Import::reserve(const QByteArray &key, QByteArrayView text)
+{
+    TransferMemory &memory = m_pass.memory();
+    if (auto problem
+        = m_pass.phase() == Pass::Phase::Checking ? memory.keep(TransferMemory::bytesOfPath) : std::nullopt)
+        return problem;
+    // The syntax is checked even if the key is no path.
+    const ResourcePath path = ResourcePath::fromRecordText(key).value_or(ResourcePath::applications());
+    return memory.prepare(path, text, m_pass.hasSchemaFor(path));
 }
 
 /// Returns the write of a resource with its pins, unless it is stored as it is.

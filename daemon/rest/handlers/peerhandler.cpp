@@ -16,13 +16,19 @@
 
 #include <QHostAddress>
 
+#include <algorithm>
+
 namespace nesoi
 {
 
 namespace
 {
 
-constexpr qint64 maxComparisonBytes = 4 * 1024 * 1024; ///< Of a response, unless it has a single larger record.
+/// Returns the limit for the response to a comparison, unless it has a single larger record.
+qint64 maxComparisonBytes(const NodeContext &node)
+{
+    return std::clamp<qint64>(node.writer.memory().limit / 256, 1 << 20, 4 << 20);
+}
 
 Response binary(const QByteArray &body, int status = 200)
 {
@@ -74,7 +80,8 @@ std::optional<QByteArray> compareWithPeer(const NodeContext &node, QByteArrayVie
     const auto decoded = decodeCompareRequest(request, cluster);
     if (!decoded)
         return std::nullopt;
-    CompareResponse response = respondToComparison(*decoded, node.store, maxComparisonBytes, monotonicMilliseconds());
+    CompareResponse response
+        = respondToComparison(*decoded, node.store, maxComparisonBytes(node), monotonicMilliseconds());
     response.lacksData = !view->hasData;
     return encode(response, cluster);
 }

@@ -56,6 +56,7 @@ public:
 
 private:
     [[nodiscard]] std::optional<Problem> visit(const RecordPointer &record);
+    [[nodiscard]] std::optional<Problem> reserve(const Record &record);
     void visitSecret(const RecordPointer &record);
     [[nodiscard]] std::optional<Problem> restoreDeletion(const RecordPointer &record, const RecordPointer &current);
     [[nodiscard]] std::optional<Problem> restoreApplication(const RecordPointer &record, const RecordPointer &current);
@@ -72,6 +73,7 @@ private:
     qint64 m_rows = 0;
     qint64 m_roomForDocuments = qint64(64) << 20; ///< A client keeps them in memory.
     QByteArray m_lastPath;
+    qint64 m_reservedForPaths = 0; ///< For m_present and RestoredSecrets.
     QSet<size_t> m_present; ///< Hashes of the selected paths that the backup decides.
     std::vector<std::vector<QByteArray>> m_unmatched; ///< For each path that has selected nothing yet: its filter.
     BackupNotes m_notes;
@@ -126,6 +128,8 @@ std::optional<Problem> Restore::read(Spool &file)
         *name,
         [&](const RecordPointer &record) {
             problem = m_pass.advance(++m_rows);
+            if (!problem)
+                problem = reserve(*record);
             if (record->pathKind() == ResourceKind::SecretVersion)
                 visitSecret(record);
             else if (!problem && isRestorable(*record) && anySelects(m_options.withBelow, *record))
@@ -147,6 +151,16 @@ std::optional<Problem> Restore::read(Spool &file)
         m_pass.warn("no-cluster-key", "Secrets are left out, because this node has no cluster key.");
     problem = m_secrets.end(m_pass);
     return problem ? problem : handleOthers();
+}
+
+/// Reserves what the records so far have made this object keep, and the copies of the next one.
+std::optional<Problem> Restore::reserve(const Record &record)
+{
+    if (m_pass.phase() != Pass::Phase::Checking)
+        return std::nullopt;
+    const qint64 kept = m_present.size() * TransferMemory::bytesOfPath + m_secrets.keptBytes();
+    const auto problem = m_pass.memory().keep(kept - std::exchange(m_reservedForPaths, kept));
+    return problem ? problem : m_pass.memory().prepare(4 * record.body().size());
 }
 
 /// A version is not listed, so anySelects() would select it only by its own path.
@@ -221,6 +235,8 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
         return isNewer ? m_pass.merge(record) : std::nullopt;
     }
 
+    if (auto problem = m_pass.memory().prepare(path, record->body(), false))
+        return problem;
     if (const auto error = checkRestoredText(*record))
         return Problem{400, "bad-backup", error->sentence.toUtf8()};
     const std::optional<qint64> ttl = ttlOf(*record);

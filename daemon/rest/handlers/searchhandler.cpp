@@ -26,6 +26,7 @@ using Kind = ResourcePath::Kind;
 
 constexpr qsizetype defaultLimit = 100;
 constexpr qsizetype maxLimit = 1000;
+constexpr qsizetype maxFoundBytes = 1024 * 1024;
 constexpr qsizetype recordsAtOnce = 100; ///< Of the Store, which is locked meanwhile.
 constexpr auto turn = std::chrono::milliseconds(5); ///< How long other clients of the worker wait.
 constexpr auto maxDuration = std::chrono::seconds(1);
@@ -33,7 +34,7 @@ constexpr auto maxDuration = std::chrono::seconds(1);
 /// Returns the text of a resource in the response, or an empty one if nothing was found.
 QByteArray searchIn(const Record &record, const TextSearch &text)
 {
-    const FoundLines found = text.findIn(record.shownBody());
+    const FoundLines found = record.traits().show ? text.findIn(record.shownBody()) : text.findIn(record.body());
     if (found.count == 0)
         return {};
     return toText({{u"etag"_s, QString::fromLatin1(entityTag(record))},
@@ -74,6 +75,11 @@ std::optional<Response> getSearch(const ApiCall &call)
     return std::nullopt;
 }
 
+bool Searches::Search::hasEnough() const
+{
+    return found.size() == limit || foundBytes >= maxFoundBytes;
+}
+
 void Searches::begin(Search &&search)
 {
     m_searches.push_back(std::move(search));
@@ -99,7 +105,7 @@ void Searches::continueFirst()
     Search &first = m_searches.front();
     const bool isComplete = read(first, Clock::now() + turn);
     const bool isOver = Clock::now() >= first.end && !first.last.isEmpty();
-    if (isComplete || isOver || first.found.size() == first.limit) {
+    if (isComplete || isOver || first.hasEnough()) {
         const Search search = std::move(first);
         m_searches.pop_front();
         QByteArray body("{\n");
@@ -119,10 +125,12 @@ bool Searches::read(Search &search, Clock::time_point end) const
             search.after = search.collection.keyOf(record->pathText()).toByteArray();
             if (anySelects(search.paths, record->path()) && mayRead(search.access, record->pathText())) {
                 search.last = record->pathText().toByteArray();
-                if (const QByteArray found = searchIn(*record, search.text); !found.isEmpty())
+                if (const QByteArray found = searchIn(*record, search.text); !found.isEmpty()) {
                     search.found.append(found);
+                    search.foundBytes += found.size();
+                }
             }
-            if (search.found.size() == search.limit || Clock::now() >= end)
+            if (search.hasEnough() || Clock::now() >= end)
                 return false;
         }
         if (members.more)

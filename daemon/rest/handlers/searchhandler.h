@@ -38,6 +38,9 @@ public:
         QByteArray after{}; ///< The name in this collection after which the search continues.
         QByteArray last{}; ///< The path of the last resource that was searched.
         QByteArrayList found{};
+        qsizetype foundBytes = 0;
+
+        [[nodiscard]] bool hasEnough() const;
     };
 
     explicit Searches(const Store &store)

@@ -5,6 +5,7 @@
 #include "rest/access/accesscontrol.h"
 #include "rest/access/requestnote.h"
 #include "rest/handlers/handlers.h"
+#include "rest/lazyjson.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/pinning.h"
 #include "rest/writes/secretwarnings.h"
@@ -41,26 +42,24 @@ std::optional<Problem> checkSecretWrite(const ApiCall &call)
     return checkSecretsLevel(call.node, "A secret");
 }
 
-/// Returns the values of all these versions, and notes each one in the audit log.
-Result<std::vector<QByteArray>, Problem> readSecrets(const ApiCall &call, const SecretPins &versions)
+/// Returns the records of all these versions if the keys decrypt them, and notes each one in the audit log.
+Result<std::vector<RecordPointer>, Problem> readSecrets(const ApiCall &call, const SecretKeys &keys,
+                                                        const SecretPins &versions)
 {
     if (!call.access)
         return secretsNeedClusterKey();
-    const auto keys = call.node.secretKeys.get();
-    std::vector<QByteArray> values;
     std::vector<RecordPointer> records;
     for (const auto &[name, id] : versions) {
         const ResourcePath secret = *ResourcePath::secrets().member(QByteArrayView(name));
         const auto missing = missingRightTo(Right::Read, call.access->rules, secret);
         const auto record = missing ? forbidden(*call.access, *missing) : findSecretVersion(call.node.store, name, id);
-        auto value = record ? decryptSecret(*keys, *record) : record.error();
+        const auto value = record ? decryptSecret(keys, *record) : record.error();
         if (!value) {
             // Compat(0.3.0): `nesoi run` matches "/secrets/NAME" or "he secret NAME" in the detail.
             Problem problem = value.error();
             problem.facts.secret = name;
             return problem;
         }
-        values.push_back(*std::move(value));
         records.push_back(*record);
     }
     RequestNote note(call.node.audit, call.request, call.identity(), RequestNote::Kind::BulkRead);
@@ -68,7 +67,7 @@ Result<std::vector<QByteArray>, Problem> readSecrets(const ApiCall &call, const 
         note.setEntry("GET", record->pathText().toByteArray());
         note.finish({});
     }
-    return values;
+    return records;
 }
 
 /// Submits the destruction of a version unless live instances use it. This needs the history, which the checks of a
@@ -117,11 +116,12 @@ std::optional<Response> getSecretValue(const ApiCall &call)
     const std::string id = wanted == "latest" ? latestSecretVersion(call.node.store, name) : std::string(wanted);
     if (id.empty() && call.access)
         return Response::of(noSecret(name));
-    const auto values = readSecrets(call, {{name, id}});
-    if (!values)
-        return Response::refusal(values.error());
+    const auto keys = call.node.secretKeys.get();
+    const auto records = readSecrets(call, *keys, {{name, id}});
+    if (!records)
+        return Response::refusal(records.error());
     return Response{.contentType = "text/plain; charset=utf-8",
-                    .body = values->front(),
+                    .body = *decryptSecret(*keys, records->front()),
                     .fields = {{"Nesoi-Secret-Version", toByteArray(id)}},
                     .isSecret = true};
 }
@@ -135,14 +135,15 @@ std::optional<Response> getSecretValues(const ApiCall &call)
     if (pins.empty() || pins.size() > maxValuesPerRequest || choice->takesLatest
         || !std::ranges::all_of(pins, isSecretVersionId, &SecretPins::value_type::second))
         return Response::of({400, "bad-pin", "Name 1 to 50 versions of secrets, each with ?pin=NAME:VERSION."});
-    const auto values = readSecrets(call, pins);
-    if (!values)
-        return Response::refusal(values.error());
-    CanonicalObject object;
-    auto value = values->begin();
-    for (const auto &[name, id] : pins)
-        object.members.push_back({toByteArray(name), JsonMember::Type::String, jsonString(*value++)});
-    return Response{.body = object.print(), .isSecret = true};
+    const auto keys = call.node.secretKeys.get();
+    auto records = readSecrets(call, *keys, pins);
+    if (!records)
+        return Response::refusal(records.error());
+    const auto print = [keys](const RecordPointer &record) { // With their escapes, all values may have 20 MB.
+        return LazyJson::member(record->path().collection().name().toByteArray(),
+                                {jsonString(*decryptSecret(*keys, record))});
+    };
+    return Response{.isSecret = true, .source = sourceOf(LazyJson::object(LazyJson::each(*std::move(records), print)))};
 }
 
 std::optional<Response> deleteSecretVersion(const ApiCall &call)

@@ -73,16 +73,27 @@ Result<TextSearch, Problem> TextSearch::of(const Target &target)
     return TextSearch(text, *isCaseSensitive);
 }
 
-FoundLines TextSearch::findIn(const QByteArray &text) const
+/// Returns the next place of a form, or the size of the text. It copies only a piece of the text at a time.
+qsizetype TextSearch::find(const QByteArrayMatcher &form, QByteArrayView text, qsizetype from) const
 {
-    const QByteArray searched = m_isCaseSensitive ? text : text.toLower();
+    constexpr qsizetype maxStep = 64 * 1024;
+    // The steps begin small, because the next match may be near.
+    for (qsizetype step = 256; from < text.size(); from += std::exchange(step, std::min(2 * step, maxStep))) {
+        const QByteArrayView piece = text.sliced(from, std::min(step + m_size, text.size() - from));
+        const qsizetype place = m_isCaseSensitive ? form.indexIn(piece) : form.indexIn(piece.toByteArray().toLower());
+        if (place >= 0)
+            return from + place;
+    }
+    return text.size();
+}
+
+FoundLines TextSearch::findIn(QByteArrayView text) const
+{
     std::vector<qsizetype> places(m_forms.size(), -1); // The next match of each form.
     const auto findNext = [&](qsizetype from) {
         for (size_t i = 0; i < places.size(); ++i) {
-            if (places[i] < from) {
-                const qsizetype place = m_forms[i].indexIn(searched, from);
-                places[i] = place < 0 ? searched.size() : place;
-            }
+            if (places[i] < from)
+                places[i] = find(m_forms[i], text, from);
         }
         return *std::ranges::min_element(places);
     };

@@ -34,10 +34,12 @@ public:
     [[nodiscard]] static Result<TextSearch, Problem> of(const Target &target);
 
     /// text: canonical JSON.
-    [[nodiscard]] FoundLines findIn(const QByteArray &text) const;
+    [[nodiscard]] FoundLines findIn(QByteArrayView text) const;
 
 private:
     TextSearch(const QByteArray &text, bool isCaseSensitive);
+
+    [[nodiscard]] qsizetype find(const QByteArrayMatcher &form, QByteArrayView text, qsizetype from) const;
 
     bool m_isCaseSensitive;
     qsizetype m_size; ///< Of the longest form.

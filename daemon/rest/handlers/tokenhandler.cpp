@@ -6,6 +6,7 @@
 #include "resource/token.h"
 #include "rest/handlers/handlers.h"
 #include "rest/jsontext.h"
+#include "rest/lazyjson.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
 #include "rollout/records/proposal.h"
@@ -24,6 +25,7 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 using namespace Qt::StringLiterals;
 
@@ -101,10 +103,10 @@ Result<Document, Problem> rotatedDocument(const NodeContext &node, const Resourc
 /// What one token has written and is still there.
 struct Leftovers {
     int hosts = 0;
-    QJsonArray rollouts;
-    QJsonArray hooks;
-    QJsonArray proposals;
-    QJsonArray disabledHosts;
+    std::vector<RecordPointer> rollouts;
+    std::vector<RecordPointer> hooks;
+    std::vector<RecordPointer> proposals;
+    std::vector<RecordPointer> maintenance;
     ApiWarnings warnings; ///< Those that its deletion would get.
 };
 
@@ -116,19 +118,48 @@ std::map<QByteArray, Leftovers, std::less<>> findLeftovers(const Store &store)
     for (const RecordPointer &host : store.liveRecords(ResourceKind::Host))
         ++of(host->client()).hosts;
     for (const RecordPointer &record : store.liveRecords(ResourceKind::Maintenance))
-        of(record->client()).disabledHosts.append(QString::fromLatin1(record->path().collection().text()));
+        of(record->client()).maintenance.push_back(record);
     for (const RecordPointer &hook : store.liveRecords(ResourceKind::Hook))
-        of(hook->client()).hooks.append(QString::fromLatin1(hook->pathText()));
+        of(hook->client()).hooks.push_back(hook);
     for (const RecordPointer &record : store.liveRecords(ResourceKind::Rollout)) {
         const bool isRunning = rolloutStateOf(record->body()) <= RolloutState::Promoting;
         if (const auto rollout = isRunning ? Rollout::parse(*record) : std::nullopt)
-            of(rollout->client).rollouts.append(QString::fromLatin1(record->pathText()));
+            of(rollout->client).rollouts.push_back(record);
     }
     for (const RecordPointer &record : store.liveRecords(ResourceKind::Proposal)) {
         if (proposalStateOf(record->body()) == ProposalState::Waiting)
-            of(plainStringIn(record->body(), "client")).proposals.append(QString::fromLatin1(record->pathText()));
+            of(plainStringIn(record->body(), "client")).proposals.push_back(record);
     }
     return all;
+}
+
+LazyJson describeLeftovers(Leftovers left)
+{
+    std::vector<LazyJson> members{LazyJson::member("hosts", {QByteArray::number(left.hosts)})};
+    const auto addPaths = [&members](const char *key, std::vector<RecordPointer> records) {
+        const auto print = [](const RecordPointer &record) {
+            const ResourcePath path = record->path();
+            return LazyJson{jsonString((path.kind() == ResourceKind::Maintenance ? path.collection() : path).text())};
+        };
+        members.push_back(LazyJson::member(key, LazyJson::array(LazyJson::each(std::move(records), print))));
+    };
+    if (!left.maintenance.empty())
+        addPaths("maintenance", std::move(left.maintenance));
+    if (!left.proposals.empty())
+        addPaths("proposals", std::move(left.proposals));
+    addPaths("rollouts", std::move(left.rollouts));
+    if (!left.warnings.empty()) {
+        const auto printFields = [](const QJsonValue &fields) { return LazyJson{toText(fields.toObject())}; };
+        const auto printSentence
+            = [](const ApiWarning &warning) { return LazyJson{jsonString(QByteArrayView(warning.text))}; };
+        const QJsonArray fields = QJsonDocument::fromJson(toByteArray(printWarnings(left.warnings))).array();
+        members.push_back(LazyJson::member(
+            "warning_fields",
+            LazyJson::array(LazyJson::each(std::vector<QJsonValue>(fields.begin(), fields.end()), printFields))));
+        members.push_back(LazyJson::member("warnings", LazyJson::array(LazyJson::each(left.warnings, printSentence))));
+    }
+    addPaths("web_hooks", std::move(left.hooks));
+    return LazyJson::object(LazyJson::each(std::move(members)));
 }
 
 bool hasTokenEnded(const NodeContext &node, const QByteArray &name)
@@ -191,25 +222,13 @@ std::optional<Response> getLeftovers(const ApiCall &call)
         if (ApiWarnings losses = deletion.describeLosses(call.node.store, call.node.liveness.now()); !losses.empty())
             all[path->name().toByteArray()].warnings = std::move(losses);
     }
-    QJsonObject listed;
-    for (const auto &[name, left] : all) {
-        if (wanted ? name == *wanted : hasTokenEnded(call.node, name)) {
-            QJsonObject one{{u"hosts"_s, left.hosts}, {u"rollouts"_s, left.rollouts}, {u"web_hooks"_s, left.hooks}};
-            if (!left.proposals.isEmpty())
-                one[u"proposals"_s] = left.proposals;
-            if (!left.disabledHosts.isEmpty())
-                one[u"maintenance"_s] = left.disabledHosts;
-            QJsonArray sentences;
-            for (const ApiWarning &warning : left.warnings)
-                sentences.append(QString::fromStdString(warning.text));
-            if (!sentences.isEmpty()) {
-                one[u"warnings"_s] = sentences;
-                one[u"warning_fields"_s] = QJsonDocument::fromJson(toByteArray(printWarnings(left.warnings))).array();
-            }
-            listed[QString::fromLatin1(name)] = one;
-        }
+    std::vector<std::pair<QByteArray, Leftovers>> listed;
+    for (auto &[name, left] : all) {
+        if (wanted ? name == *wanted : hasTokenEnded(call.node, name))
+            listed.emplace_back(name, std::move(left));
     }
-    return Response{.body = toText(listed)};
+    const auto describe = [](const auto &one) { return LazyJson::member(one.first, describeLeftovers(one.second)); };
+    return Response{.source = sourceOf(LazyJson::object(LazyJson::each(std::move(listed), describe)))};
 }
 
 } // namespace nesoi

@@ -25,11 +25,13 @@ Problem doesNotFit(qint64 maxStorage)
 
 } // namespace
 
-Pass::Pass(Phase phase, const NodeContext &node, const Origin &origin, ResultingState &state, const Progress &progress)
+Pass::Pass(Phase phase, const NodeContext &node, const Origin &origin, ResultingState &state, TransferMemory &memory,
+           const Progress &progress)
     : m_phase(phase)
     , m_node(node)
     , m_origin(origin)
     , m_state(state)
+    , m_memory(memory)
     , m_progress(progress)
     , m_report{std::make_shared<Spool>(node.dataFile)}
 {
@@ -39,10 +41,13 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const Origin 
                                           const Read &read, const Progress &progress)
 {
     ResultingState state;
-    Pass checking(Phase::Checking, node, origin, state, progress);
+    TransferMemory memory(node.memory, node.store);
+    if (auto problem = memory.prepare(0))
+        return *std::move(problem);
+    Pass checking(Phase::Checking, node, origin, state, memory, progress);
     if (auto problem = read(file, checking))
         return *std::move(problem);
-    if (Pass again(Phase::Schemas, node, origin, state, progress);
+    if (Pass again(Phase::Schemas, node, origin, state, memory, progress);
         auto problem = state.needsApplications(node.store) ? read(file, again) : std::nullopt)
         return *std::move(problem);
     if (auto problem = checking.finishSchemas())
@@ -57,10 +62,12 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const Origin 
     std::ranges::copy(losses, std::back_inserter(checking.m_report.warnings));
     if (isDryRun || !checking.m_hasWrites)
         return checking.m_report;
+    if (auto problem = memory.beginWriting(checking.m_size + checking.m_historySize))
+        return *std::move(problem);
     checking.m_report = {};
 
     BulkWriter writer(node.writes, node.writer);
-    Pass writing(Phase::Writing, node, origin, state, progress);
+    Pass writing(Phase::Writing, node, origin, state, memory, progress);
     writing.m_writer = &writer;
     writing.m_total = checking.m_done;
     auto problem = read(file, writing);
@@ -89,6 +96,11 @@ std::optional<Problem> Pass::list(QByteArrayView path, QByteArrayView change, QB
     if (!document.isEmpty())
         line.append('\t').append(document.toByteArray().replace('\n', ' '));
     return m_report.changes->append(line.append('\n'));
+}
+
+bool Pass::hasSchemaFor(const ResourcePath &path) const
+{
+    return path.kind() == ResourceKind::Application && m_state.schemas().contains(path.part(ResourceKind::Schema));
 }
 
 void Pass::warn(WarningKind kind, const QByteArray &sentence)
@@ -163,6 +175,7 @@ std::optional<Problem> Pass::merge(const RecordPointer &record)
 std::optional<Problem> Pass::addHistory(const RecordPointer &record)
 {
     m_hasWrites = true;
+    m_historySize += storedSizeOf(*record);
     return m_writer ? m_writer->addHistory(record) : std::nullopt;
 }
 
@@ -180,7 +193,9 @@ std::optional<Problem> Pass::count(const PendingWrite &change)
     if (auto problem = body.isEmpty() ? std::nullopt : m_node.schemaChecker->checkDialect(path, body))
         return problem;
     m_hasWrites = true;
-    m_protection.add(change.request);
+    const bool isKept = m_protection.add(change.request) || path.kind() == ResourceKind::Schema;
+    if (auto problem = isKept ? m_memory.keep(2 * (qint64(sizeof change) + body.size())) : std::nullopt)
+        return problem;
     const RecordPointer current = m_node.store.findIncludingTombstone(path);
     m_growth.add(m_origin.client, change.request.document, fields, current);
     m_size += storedSize(path.text(), body) + fields.size();

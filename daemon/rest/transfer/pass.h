@@ -6,6 +6,7 @@
 #include "http/spool.h"
 #include "rest/nodecontext.h"
 #include "rest/transfer/resultingstate.h"
+#include "rest/transfer/transfermemory.h"
 #include "rest/writes/bulkwriter.h"
 #include "rollout/requests/lostprotection.h"
 #include "store/storagelimits.h"
@@ -55,6 +56,7 @@ public:
 
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] bool isWriting() const { return m_phase == Phase::Writing; }
+    [[nodiscard]] TransferMemory &memory() { return m_memory; }
     /// Reports the progress. total: 0 if it is not known; the last pass then takes that of the first.
     [[nodiscard]] std::optional<Problem> advance(qint64 done, qint64 total = 0);
     /// Like advance(), if there is no progress.
@@ -67,6 +69,8 @@ public:
     [[nodiscard]] std::optional<Problem> write(PendingWrite &&change);
     /// Stores a record with its own version, as if another node had sent it.
     [[nodiscard]] std::optional<Problem> merge(const RecordPointer &record);
+    /// Returns whether the file has a schema for this application, as far as it has been read.
+    [[nodiscard]] bool hasSchemaFor(const ResourcePath &path) const;
     void noteUnchanged(const ResourcePath &path) { m_state.noteUnchanged(path); }
 
     // As in BulkWriter:
@@ -75,7 +79,8 @@ public:
     [[nodiscard]] std::optional<Problem> flush() { return m_writer ? m_writer->flush() : std::nullopt; }
 
 private:
-    Pass(Phase phase, const NodeContext &node, const Origin &origin, ResultingState &state, const Progress &progress);
+    Pass(Phase phase, const NodeContext &node, const Origin &origin, ResultingState &state, TransferMemory &memory,
+         const Progress &progress);
     [[nodiscard]] std::optional<Problem> count(const PendingWrite &change);
     [[nodiscard]] std::optional<Problem> submit(PendingWrite &&change);
     [[nodiscard]] std::optional<Problem> finishSchemas();
@@ -84,6 +89,7 @@ private:
     const NodeContext &m_node;
     const Origin &m_origin;
     ResultingState &m_state;
+    TransferMemory &m_memory;
     const Progress &m_progress;
     TransferReport m_report;
     BulkWriter *m_writer = nullptr; ///< Only in the last pass.
@@ -93,6 +99,7 @@ private:
     ProtectionChanges m_protection;
     StorageGrowth m_growth;
     qint64 m_size = 0; ///< Of what is written.
+    qint64 m_historySize = 0; ///< The same for old versions.
 };
 
 } // namespace nesoi

@@ -88,6 +88,7 @@ void RestoredSecrets::visitVersion(const RecordPointer &record, bool isSelected,
         m_missingKeys.insert(printableKeyId(SecretVersion::of(record).key));
         entry = Entry{"unreadable"};
     }
+    m_bytesOfEntries += entry->record ? storedSizeOf(*record) : 0;
     m_entries.emplace(record->path(), *std::move(entry));
 }
 
@@ -126,6 +127,12 @@ std::optional<Problem> RestoredSecrets::end(Pass &pass)
                       + ". nesoi secret list shows all. Store a new value for each with nesoi secret put, and then run "
                         "nesoi secret rotate NAME --to latest.");
     return std::nullopt;
+}
+
+qint64 RestoredSecrets::keptBytes() const
+{
+    constexpr qint64 bytesOfMapEntry = 200;
+    return m_bytesOfEntries + (std::ssize(m_entries) + std::ssize(m_pins)) * bytesOfMapEntry;
 }
 
 std::optional<Problem> RestoredSecrets::checkKeys() const

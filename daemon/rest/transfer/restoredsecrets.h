@@ -34,6 +34,9 @@ public:
     /// Call this after a pass has read the backup.
     [[nodiscard]] std::optional<Problem> end(Pass &pass);
 
+    /// Returns about how much memory this object needs.
+    [[nodiscard]] qint64 keptBytes() const;
+
 private:
     struct Entry {
         QByteArrayView change; ///< For Pass::list(); empty if it is not listed.
@@ -49,6 +52,7 @@ private:
     const NodeContext &m_node;
     const bool m_ignoresLost;
     std::map<ResourcePath, Entry> m_entries;
+    qint64 m_bytesOfEntries = 0;
     std::set<QByteArray> m_missingKeys;
     QByteArray m_lastPath;
     // Of the present pass:

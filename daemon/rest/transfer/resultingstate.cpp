@@ -7,6 +7,7 @@
 #include "rest/schemas/schemachecker.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace nesoi
 {
@@ -35,7 +36,12 @@ void ResultingState::noteUnchanged(const ResourcePath &path)
 
 bool ResultingState::needsApplications(const Store &store) const
 {
-    return std::ranges::any_of(m_applications, [&](const ResourcePath &path) { return needsCheck(store, path); });
+    const auto applies = [&](const ResourcePath &schema) {
+        return m_applications.contains(schema.subject()) && needsCheck(store, schema.subject());
+    };
+    return std::ranges::any_of(std::views::keys(m_schemas), applies)
+        || std::ranges::any_of(store.liveRecords(ResourceKind::Schema), applies,
+                               [](const RecordPointer &record) { return record->path(); });
 }
 
 bool ResultingState::needsCheck(const Store &store, const ResourcePath &application) const

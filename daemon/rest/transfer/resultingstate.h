@@ -7,9 +7,11 @@
 #include "rest/writes/pendingwrite.h"
 #include "store/schemacheck.h"
 
+#include <QRandomGenerator>
+#include <QSet>
+
 #include <map>
 #include <optional>
-#include <set>
 
 namespace nesoi
 {
@@ -26,7 +28,7 @@ using SomePaths = SomeNames<5>;
 class ResultingState
 {
 public:
-    /// Takes each write first. It keeps the schemas, but only the paths of applications.
+    /// Takes each write first. It keeps the schemas, but only hashes of the paths of applications.
     void note(const PendingWrite &write);
     /// Takes a resource of a backup whose content the cluster has, before any write of it.
     void noteUnchanged(const ResourcePath &path);
@@ -42,12 +44,27 @@ public:
     [[nodiscard]] const SomePaths &unchecked() const { return m_unchecked; }
 
 private:
+    /// Needs about 20 bytes for each path.
+    class PathSet
+    {
+    public:
+        void insert(const ResourcePath &path) { m_hashes.insert(qHash(path.text(), m_seed)); }
+        [[nodiscard]] bool contains(const ResourcePath &path) const
+        {
+            return m_hashes.contains(qHash(path.text(), m_seed));
+        }
+
+    private:
+        QSet<size_t> m_hashes;
+        size_t m_seed = QRandomGenerator::global()->generate64();
+    };
+
     [[nodiscard]] bool needsCheck(const Store &store, const ResourcePath &application) const;
     [[nodiscard]] std::optional<Problem> run(const PendingWrite &write, const SchemaCheck &check);
 
     std::map<ResourcePath, PendingWrite> m_schemas; ///< Those that change or are deleted.
-    std::set<ResourcePath> m_applications; ///< The same.
-    std::set<ResourcePath> m_unchanged; ///< Applications and schemas.
+    PathSet m_applications; ///< The same.
+    PathSet m_unchanged; ///< Applications and schemas.
     SomePaths m_unchecked;
 };
 
