@@ -405,6 +405,7 @@ struct BackgroundParts {
                  .gossip = cluster.gossip,
                  .liveness = hosts.liveness,
                  .security = keys.security,
+                 .memory = port.budget.memory,
                  .publicUrl = [&options, &cluster] { return urlForReceivers(options, cluster.gossip); },
                  .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
                             .timeoutMs = options.hookTimeoutMs,
@@ -574,7 +575,7 @@ Result<quint16, QString> Node::start()
         return *error;
     d->port.budget.memory.limitBy([this] { return d->data.memory.measure(); });
     // The lock of the data file also guards the marker of the audit log.
-    if (const auto error = d->port.audit ? d->port.audit->start() : std::nullopt)
+    if (const auto error = d->port.audit ? d->port.audit->start(d->data.memory.measure().limit) : std::nullopt)
         return *error;
     d->join();
     const GossipService &gossip = d->cluster->gossip;

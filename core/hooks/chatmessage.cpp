@@ -20,7 +20,6 @@ namespace
 constexpr qsizetype maxNotesSize = 1600; ///< With the other lines, a message stays below Discord's 2,000 characters.
 constexpr qsizetype maxQuotedSize = 140; ///< The longest path of a subject fits.
 constexpr qsizetype maxQuotedReasonSize = 300;
-constexpr qsizetype maxNamedInNote = 3;
 
 /// Replaces the characters that could end a quotation, hide text, or mention someone. Mattermost turns "<a|b>" into a
 /// link before it looks for code, and Slack needs these brackets for all its markup.
@@ -83,12 +82,12 @@ public:
 
 private:
     template <typename Names>
-    [[nodiscard]] QString listOf(const Names &all) const
+    [[nodiscard]] QString listOf(const Names &all, qsizetype removed = 0) const
     {
         QStringList names;
-        for (auto name = all.begin(); name != all.end() && names.size() < maxNamedInNote; ++name)
+        for (auto name = all.begin(); name != all.end() && names.size() < ChatNote::maxShownNames; ++name)
             names << quoted(*name);
-        const qsizetype more = std::ssize(all) - names.size();
+        const qsizetype more = std::ssize(all) + removed - names.size();
         return names.join(u", "_s) + (more > 0 ? u" and %1 more"_s.arg(more) : QString());
     }
 
@@ -100,7 +99,7 @@ private:
     [[nodiscard]] QString aboutHosts(const ChatNote &note) const
     {
         using enum ChatNote::Kind;
-        const QString hosts = listOf(note.names) + u" of "_s + m_subject;
+        const QString hosts = listOf(note.names, note.moreNames) + u" of "_s + m_subject;
         switch (note.kind) {
         case Expired:
             return u"Expired: %1."_s.arg(hosts);
@@ -118,7 +117,7 @@ private:
     [[nodiscard]] QString aboutApplication(const ChatNote &note) const
     {
         using enum ChatNote::Kind;
-        const QString names = note.names.empty() ? QString() : u": "_s + listOf(note.names);
+        const QString names = note.names.empty() ? QString() : u": "_s + listOf(note.names, note.moreNames);
         switch (note.kind) {
         case Unknown:
             return u"%1 has changed, but the individual changes are not known. See the history for them."_s.arg(

@@ -6,6 +6,7 @@
 #include "common/files/differences/difference.h"
 #include "common/files/differences/filecomparison.h"
 #include "common/files/formats/format.h"
+#include "resource/jsonshape.h"
 #include "rollout/records/proposal.h"
 #include "rollout/records/rollout.h"
 #include "store/hash128.h"
@@ -13,6 +14,7 @@
 #include "store/version.h"
 
 #include <algorithm>
+#include <iterator>
 #include <ranges>
 
 namespace nesoi
@@ -54,13 +56,27 @@ bool isOfBareKey(const ConfigDifference &difference)
     return value == R"("")" || value == R"("=")" || value == "null";
 }
 
+/// Returns whether some texts can be compared with little memory, which they can up to some thousand keys.
+bool areCheapToCompare(std::initializer_list<QByteArrayView> texts)
+{
+    constexpr qint64 maxBytes = 8 << 20;
+    qint64 bytes = 0;
+    for (const QByteArrayView text : texts) {
+        const JsonShape shape = JsonShape::of(text);
+        bytes += 2 * (shape.treeBytes() + shape.dottedKeyBytes) + (text.contains("nesoi_file") ? shape.fileBytes() : 0);
+    }
+    return bytes <= maxBytes;
+}
+
 /// Returns the keys that differ between the files of two texts of an application. A secret counts as one key. Returns
-/// none if one of them may be a part of a value, or if they do not tell the whole change.
+/// none if one of them may be a part of a value, if they do not tell the whole change, or if the texts are too large.
 std::set<QByteArray> changedKeys(const Store &store, const ResourcePath &path, QByteArrayView before,
                                  QByteArrayView after)
 {
     const auto parse = [](QByteArrayView text) { return parseJsonOrNull(asStd(text)); };
     const RecordPointer schema = store.find(path.part(ResourceKind::Schema));
+    if (!areCheapToCompare({before, after, textIfLive(schema)}))
+        return {};
     const std::vector<ConfigValue> schemas(schema ? 1 : 0, parse(textIfLive(schema)));
     const ConfigValue oldDocument = parse(before);
     const ConfigValue newDocument = parse(after);
@@ -216,16 +232,35 @@ std::vector<RecordPointer> maintenanceIn(const Store &store, const ResourcePath 
 
 } // namespace
 
+void ChatNote::cutNames()
+{
+    if (std::ssize(names) <= maxShownNames)
+        return;
+    moreNames += std::ssize(names) - maxShownNames;
+    names.erase(std::next(names.begin(), maxShownNames), names.end());
+}
+
+void ChatNotes::keepOne()
+{
+    if (notes.size() <= 1)
+        return;
+    omitted += std::ssize(notes) - 1;
+    const auto first = std::ranges::find_if(notes, &ChatNote::hasPriority);
+    notes = std::vector{std::move(first == notes.end() ? notes.back() : *first)};
+}
+
 void ChatNotes::add(const ChatNote &note)
 {
     for (ChatNote &earlier : std::views::reverse(notes)) {
         if (sayTheSame(earlier, note)) {
             earlier.names.insert(note.names.begin(), note.names.end());
+            earlier.moreNames += note.moreNames;
             if (earlier.client != note.client)
                 earlier.client.clear();
             return;
         }
-        if (std::ranges::any_of(note.names, [&](const QByteArray &name) { return earlier.names.contains(name); }))
+        if ((note.isOfHosts && earlier.moreNames + note.moreNames > 0)
+            || std::ranges::any_of(note.names, [&](const QByteArray &name) { return earlier.names.contains(name); }))
             break; // The lines about one host stay in their order.
     }
     notes.push_back(note);

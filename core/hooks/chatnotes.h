@@ -40,12 +40,17 @@ struct ChatNote {
     QByteArray client{}; ///< Empty: none, or several.
     QByteArray reason{};
     std::set<QByteArray> names{}; ///< Hosts; for an application, changed keys, or the host that has failed.
+    qsizetype moreNames = 0; ///< Number of those that cutNames() has removed.
     HostCause cause{}; ///< Why that host has failed.
     bool isOfHosts = false;
     QByteArrayList approvers{};
     bool isEmergency = false;
     bool isUrgent = false; ///< The emergency has a rollout.
     bool isUntested = false;
+
+    static constexpr qsizetype maxShownNames = 3;
+    /// Keeps only the names that a message shows. Afterwards a host counts twice if it does the same again.
+    void cutNames();
 
     [[nodiscard]] bool isAlarm() const
     {
@@ -70,6 +75,8 @@ struct ChatNotes {
     /// Appends a note, or adds its hosts to one that says the same of others.
     void add(const ChatNote &note);
     void add(const ChatNotes &later);
+    /// Omits all notes but the first one with priority, or else the newest one.
+    void keepOne();
     bool operator==(const ChatNotes &) const = default;
 };
 

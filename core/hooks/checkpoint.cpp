@@ -125,10 +125,10 @@ quint64 Checkpoints::revisionOf(const ResourcePath &hook) const
     return found == m_checkpoints.end() ? 0 : found->second.revision;
 }
 
-std::vector<Checkpoint> Checkpoints::since(quint64 revision) const
+std::vector<Checkpoint> Checkpoints::since(quint64 revision, size_t max) const
 {
     std::vector<Checkpoint> changed;
-    for (auto entry = m_byRevision.upper_bound(revision); entry != m_byRevision.end(); ++entry)
+    for (auto entry = m_byRevision.upper_bound(revision); entry != m_byRevision.end() && changed.size() < max; ++entry)
         changed.push_back(m_checkpoints.at(entry->second).checkpoint);
     return changed;
 }
@@ -166,16 +166,14 @@ std::optional<CheckpointSchedule::Transfer> CheckpointSchedule::transferTo(const
         progress = {.generation = member.generation, .address = member.address};
     if (progress.inFlight != 0 || progress.revision == checkpoints.revision())
         return std::nullopt;
-    Transfer transfer{member, checkpoints.since(progress.revision), checkpoints.revision(), 0};
-    std::vector<Checkpoint> &changed = transfer.checkpoints;
+    Transfer transfer{member, checkpoints.since(progress.revision, maxTransfer), checkpoints.revision(), 0};
+    const std::vector<Checkpoint> &changed = transfer.checkpoints;
     if (changed.empty()) { // The checkpoints that changed were removed.
         progress.revision = transfer.revision;
         return std::nullopt;
     }
-    if (changed.size() > maxTransfer) {
-        changed.erase(changed.begin() + maxTransfer, changed.end());
+    if (changed.size() == maxTransfer)
         transfer.revision = checkpoints.revisionOf(changed.back().hook);
-    }
     transfer.number = progress.inFlight = ++m_lastTransfer;
     return transfer;
 }

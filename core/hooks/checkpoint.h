@@ -7,6 +7,7 @@
 #include "resource/resourcepath.h"
 #include "store/store.h"
 
+#include <limits>
 #include <map>
 #include <optional>
 #include <span>
@@ -60,8 +61,9 @@ public:
 
     [[nodiscard]] const Checkpoint *find(const ResourcePath &hook) const; ///< Returns null if there is none.
     [[nodiscard]] quint64 revision() const { return m_revision; } ///< Returns the revision of the last change.
-    /// Returns the checkpoints that changed after this revision, in the order of the changes.
-    [[nodiscard]] std::vector<Checkpoint> since(quint64 revision) const;
+    /// Returns the checkpoints that changed after this revision, in the order of the changes, at most max.
+    [[nodiscard]] std::vector<Checkpoint> since(quint64 revision,
+                                                size_t max = std::numeric_limits<size_t>::max()) const;
     /// Returns the revision of the hook's last change; 0: there is none.
     [[nodiscard]] quint64 revisionOf(const ResourcePath &hook) const;
 

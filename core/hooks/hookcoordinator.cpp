@@ -122,6 +122,15 @@ void HookCoordinator::committed(std::span<const Commit> commits)
     deliverWhatIsDue();
 }
 
+void HookCoordinator::missedCommits()
+{
+    if (!m_notifier.isLeading())
+        return;
+    m_notifier.stepDown();
+    m_notifier.becomeLeader(m_environment.now());
+    deliverWhatIsDue();
+}
+
 void HookCoordinator::deliverWhatIsDue()
 {
     if (!m_notifier.isLeading() || m_isStopping)

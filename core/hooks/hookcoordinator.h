@@ -61,6 +61,8 @@ public:
 
     void tick(); ///< Call it every CheckpointSchedule::interval.
     void committed(std::span<const Commit> commits); ///< See Notifier::committed().
+    /// Call this instead of committed() if commits were lost. It finds the changes in the Store, as a new leader does.
+    void missedCommits();
     void receive(std::span<const Checkpoint> checkpoints); ///< Processes the checkpoints of another member.
     /// Ends a delivery. Pass all commits so far to committed() first, because the receiver may have read them.
     void ended(const HookDelivery &delivery, const DeliveryOutcome &outcome);

@@ -27,6 +27,7 @@ struct Hook {
     Chat *chat = nullptr; ///< Null unless it sends to a chat.
     std::unique_ptr<ChangeSummary> summary{}; ///< Undelivered changes, without those in flight.
     std::unique_ptr<ChangeSummary> sent{}; ///< Changes in flight.
+    qint64 summaryBytes = 0; ///< Of these two.
     MonotonicMs since = 0; ///< Time of the oldest undelivered change; unused while it is idle.
     MonotonicMs summarySince = 0; ///< Time of the oldest change in `summary`.
     MonotonicMs nextTry = 0; ///< While it is ready or waiting. Otherwise: the earliest next attempt.
@@ -100,6 +101,20 @@ struct Attempt {
     bool isRetry = false;
 };
 
+/// Returns about how much memory the details of a summary need. It may be null.
+qint64 bytesOfDetails(const ChangeSummary *summary)
+{
+    constexpr qint64 bytesOfName = 200;
+    if (!summary)
+        return 0;
+    qint64 bytes = std::ssize(summary->changes) * bytesOfName;
+    for (const ChatNote &note : summary->chat.notes) {
+        bytes += 2 * qint64(sizeof note) + note.reason.size();
+        bytes += std::ssize(note.names) * (bytesOfName + (note.names.empty() ? 0 : note.names.begin()->size()));
+    }
+    return bytes;
+}
+
 int halfOf(int share)
 {
     return std::max(1, share / 2);
@@ -152,12 +167,15 @@ struct NotificationQueue::Private {
     std::set<Hook *, PendingLonger> pending{};
     qsizetype hooksInFlight = 0;
     qsizetype hooksFailing = 0;
+    qint64 summaryBytes = 0; ///< Of all hooks.
     quint64 lastTurn = 0;
     quint64 lastAttempt = 0;
 
     Hook &hookAt(const ResourcePath &path);
     Hook &addChange(const ResourcePath &path, const QByteArray &receiver, const ChatPace &pace,
                     const ChangeSummary &summary, MonotonicMs now);
+    void countSummaries(Hook &hook);
+    void limitSummary(Hook &hook);
     void moveTo(Hook &hook, const QByteArray &name, const ChatPace &pace, MonotonicMs now);
     void release(Receiver &receiver);
 
@@ -206,9 +224,37 @@ Hook &NotificationQueue::Private::addChange(const ResourcePath &path, const QByt
         hook.summarySince = now;
     }
     hook.summary->merge(summary);
+    limitSummary(hook);
     if (hook.phase != Phase::InFlight)
         hook.id.reset();
     return hook;
+}
+
+/// Call this after a summary of the hook has changed.
+void NotificationQueue::Private::countSummaries(Hook &hook)
+{
+    summaryBytes -= hook.summaryBytes;
+    hook.summaryBytes = bytesOfDetails(hook.summary.get()) + bytesOfDetails(hook.sent.get());
+    summaryBytes += hook.summaryBytes;
+}
+
+/// Removes details from the undelivered changes of a hook if all summaries together are too large.
+void NotificationQueue::Private::limitSummary(Hook &hook)
+{
+    ChangeSummary &summary = *hook.summary;
+    countSummaries(hook);
+    if (summaryBytes <= settings.maxSummaryBytes)
+        return;
+    std::ranges::for_each(summary.chat.notes, &ChatNote::cutNames);
+    countSummaries(hook);
+    if (summaryBytes <= settings.maxSummaryBytes)
+        return;
+    summary.chat.keepOne();
+    if (summary.changes.size() > 1) {
+        summary.changes.erase(std::next(summary.changes.begin()), summary.changes.end());
+        summary.more = true;
+    }
+    countSummaries(hook);
 }
 
 void NotificationQueue::Private::moveTo(Hook &hook, const QByteArray &name, const ChatPace &pace, MonotonicMs now)
@@ -479,6 +525,7 @@ void NotificationQueue::Private::succeeded(Hook &hook, MonotonicMs pause, Monoto
 {
     leave(hook);
     hook.sent.reset();
+    countSummaries(hook);
     hook.id.reset();
     hook.failures = 0;
     hook.since = hook.summarySince;
@@ -507,6 +554,8 @@ void NotificationQueue::Private::failed(Hook &hook, bool isOfFormerReceiver, Mon
         hook.id.reset();
     }
     hook.summary = std::move(hook.sent);
+    if (hasChanged) // Otherwise the next attempt has the same id, so it must have the same body.
+        limitSummary(hook);
     if (isOfFormerReceiver) {
         makeReady(hook, now);
         return;
@@ -579,6 +628,7 @@ void NotificationQueue::remove(const ResourcePath &hook)
     if (removed.receiver)
         d->release(*removed.receiver);
     d->release(removed.chat);
+    d->summaryBytes -= removed.summaryBytes;
     d->hooks.erase(found);
 }
 

@@ -101,6 +101,7 @@ struct HookState {
 ///  1. A hook with undelivered changes is either ready, in flight, waiting for its next attempt, or failing.
 ///  2. Changes are dropped only when the receiver has accepted them, or when the hook is removed.
 ///  3. Memory: one state for each hook that was ever notified, with at most ChangeSummary::maxChanges paths.
+///     While all summaries together exceed Settings::maxSummaryBytes, those that grow keep only one path or note.
 class NotificationQueue
 {
 public:
@@ -110,6 +111,7 @@ public:
         MonotonicMs giveUpAfter = 24 * 3'600'000; ///< Counted from the oldest undelivered change.
         int maxInFlight = 512;
         int maxPerReceiver = 12; ///< Part of maxInFlight.
+        qint64 maxSummaryBytes = 64 << 20;
     };
     using RandomBits = std::function<quint64()>;
 

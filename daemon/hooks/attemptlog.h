@@ -18,13 +18,17 @@ namespace nesoi
 class AttemptLog
 {
 public:
+    explicit AttemptLog(qint64 maxBytes)
+        : m_hooks(maxBytes)
+    {
+    }
+
     void add(const ResourcePath &hook, HookAttempt attempt);
     void forget(const ResourcePath &hook) { m_hooks.remove(hook); }
     [[nodiscard]] std::vector<HookAttempt> of(const ResourcePath &hook) const; ///< Newest first.
 
 private:
-    static constexpr qsizetype maxBytes = 32 * 1024 * 1024;
-    QCache<ResourcePath, std::vector<HookAttempt>> m_hooks{maxBytes};
+    QCache<ResourcePath, std::vector<HookAttempt>> m_hooks;
 };
 
 /// Logs one line when a web-hook begins to fail, recovers or is given up; if there are many at once, only some.

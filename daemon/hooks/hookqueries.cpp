@@ -23,6 +23,7 @@ namespace
 constexpr int statesTimeoutMs = 1000;
 /// Number of hooks. A response with this many is small compared to the limit of HookPeers.
 constexpr qsizetype statesAtOnce = 4096;
+constexpr qint64 bytesOfShownState = 700; ///< With the copies that a response makes.
 constexpr int attemptsTimeoutMs = 2000;
 constexpr int forwardTimeoutMs = 2000; ///< In addition to the time for the delivery.
 constexpr qint64 clockJumpMs = 100;
@@ -98,6 +99,12 @@ std::optional<NetworkAddress> HookQueries::otherLeader() const
 /// Asks the leader in several requests if there are many hooks.
 void HookQueries::states(HookSelection hooks, const HookService::StatesFound &found, ShownHookStates &&known)
 {
+    if (hooks.isForClient && !known.reservation) {
+        known.reservation = std::make_shared<MemoryReservation>(m_setup.memory);
+        known.refusal = known.reservation->growTo(std::ssize(find(hooks).records) * bytesOfShownState);
+        if (known.refusal)
+            return found(std::move(known));
+    }
     const auto leader = otherLeader();
     if (!leader) {
         known.merge(ownStates(find(hooks)));

@@ -207,7 +207,8 @@ void HookSender::Private::start(HookExchange *exchange, bool mayReuse)
 {
     HookTunnel *kept = mayReuse && !exchange->chat ? guard.takeKept(exchange->receiver) : nullptr;
     // A manager remembers each connection for 30 s, also a closed one. A new manager limits the memory for that.
-    if (!kept && tunnelsOpened++ % 1024 == 0) {
+    const int perManager = std::max(settings.maxConnections * 4 / 3, 256);
+    if (!kept && tunnelsOpened++ % quint64(perManager) == 0) {
         auto *chooser = new TunnelChooser;
         chooser->guard = &guard;
         network = std::make_shared<QNetworkAccessManager>();

@@ -31,6 +31,26 @@ namespace
 {
 
 constexpr size_t maxWaitingCommits = 64; ///< Limited because they keep replaced records in memory.
+constexpr qint64 maxAttemptLogBytes = 32 << 20;
+
+/// Returns about how much memory a commit keeps in use.
+qint64 bytesKeptBy(const Commit &commit)
+{
+    qint64 bytes = qint64(sizeof commit) + std::ssize(commit.expired) * qint64(sizeof(RecordPointer));
+    for (const Change &change : commit.changes)
+        bytes += qint64(sizeof change) + (change.before ? storedSizeOf(*change.before) : 0);
+    return bytes;
+}
+
+/// Lowers the number of connections to receivers so that they need at most a 16th of the node's memory.
+HookSetup withAffordableConnections(HookSetup setup)
+{
+    constexpr qint64 bytesOfConnection = 96 * 1024;
+    constexpr qint64 minConnections = 48; // Two slow receivers must leave some for the others.
+    const qint64 affordable = std::max(setup.writer.memory().limit / 16 / bytesOfConnection, minConnections);
+    setup.sender.maxConnections = int(std::min<qint64>(setup.sender.maxConnections, affordable));
+    return setup;
+}
 
 quint64 randomBits()
 {
@@ -81,6 +101,8 @@ struct HookService::Private final : QObject, HookCoordinator::Environment {
     void post(std::function<void()> work) { QMetaObject::invokeMethod(this, std::move(work), Qt::QueuedConnection); }
     void tick();
     void takeCommits();
+    void requestAfter(quint64 revision, const NetworkAddress &member, const Received &received);
+    [[nodiscard]] QJsonObject checkpointsAfter(const QJsonValue &revision) const;
     void respond(const QByteArray &text, const HookPeers::Received &responded);
     void testHere(const ResourcePath &hook, const Tested &tested);
     /// Replaces the body by a message for people if it is for a chat web-hook.
@@ -89,14 +111,16 @@ struct HookService::Private final : QObject, HookCoordinator::Environment {
                  const std::function<void(const HookAttempt &)> &ended);
 
     const HookSetup setup;
+    const qint64 maxQueueBytes = setup.writer.memory().limit / 64; ///< For each structure that could grow.
     Notifier notifier{setup.writer.author(), setup.store,
                       [this](const ResourcePath &service) { return setup.liveness.dead(service); },
                       NotificationQueue::Settings{.maxInFlight = setup.sender.maxInFlight(),
-                                                  .maxPerReceiver = HookSender::connectionsPerReceiver()},
+                                                  .maxPerReceiver = HookSender::connectionsPerReceiver(),
+                                                  .maxSummaryBytes = maxQueueBytes},
                       randomBits};
     HookCoordinator coordinator{*this, notifier, setup.writer.checkpoints()};
     HookPeers peers{setup.gossip.view()->cluster, setup.security, this};
-    AttemptLog attempts;
+    AttemptLog attempts{std::min(maxQueueBytes, maxAttemptLogBytes)};
     HookLogger logger;
     HookQueries queries{setup, notifier, attempts, peers, std::bind_front(&Private::testHere, this)};
     QSet<ResourcePath> tests; ///< Hooks with a test in flight.
@@ -105,12 +129,14 @@ struct HookService::Private final : QObject, HookCoordinator::Environment {
     std::atomic<bool> wantsCommits{false}; ///< Also those that do not change web-hooks.
     std::mutex mutex; ///< Guards what follows.
     std::vector<Commit> commits;
+    qint64 commitBytes = 0; ///< Sum of bytesKeptBy() over these.
+    bool hasLostCommits = false; ///< They came faster than this thread could process them.
     bool isCalled = false; ///< A call of takeCommits() is pending.
     Statistics statistics;
 };
 
 HookService::HookService(HookSetup setup)
-    : d(std::make_unique<Private>(std::move(setup)))
+    : d(std::make_unique<Private>(withAffordableConnections(std::move(setup))))
 {
     m_thread.setObjectName(u"hooks"_s); // Becomes the thread's name.
     d->moveToThread(&m_thread);
@@ -182,7 +208,13 @@ void HookService::committed(const Commit &commit)
         return;
     const bool isUrgent = changesHooks || d->setup.store.size().of(ResourceKind::Hook) > 0;
     std::unique_lock lock(d->mutex);
+    if (d->commitBytes > d->maxQueueBytes) {
+        d->commits.clear();
+        d->commitBytes = 0;
+        d->hasLostCommits = true;
+    }
     d->commits.push_back(commit);
+    d->commitBytes += bytesKeptBy(commit);
     const bool calls = (isUrgent || d->commits.size() >= maxWaitingCommits) && !std::exchange(d->isCalled, true);
     lock.unlock();
     if (calls)
@@ -193,9 +225,14 @@ void HookService::Private::takeCommits()
 {
     std::unique_lock lock(mutex);
     const std::vector<Commit> taken = std::exchange(commits, {});
+    const bool isIncomplete = std::exchange(hasLostCommits, false);
+    commitBytes = 0;
     isCalled = false;
     lock.unlock();
-    coordinator.committed(taken);
+    if (isIncomplete)
+        coordinator.missedCommits();
+    else
+        coordinator.committed(taken);
 }
 
 // ---- Checkpoints
@@ -208,10 +245,36 @@ void HookService::Private::keep(std::vector<Checkpoint> &&checkpoints, Done done
 
 void HookService::Private::request(const Member &member, Received received)
 {
-    peers.send(member.address, {{u"ask"_s, u"checkpoints"_s}}, CheckpointSchedule::responseTimeout,
-               [received](const std::optional<QJsonObject> &response) {
-                   received(parseEach(response.value_or(QJsonObject()).value("checkpoints"_L1), parseCheckpoint));
-               });
+    requestAfter(0, member.address, received);
+}
+
+/// Fetches the checkpoints of a member page by page. received: gets only the last page.
+void HookService::Private::requestAfter(quint64 revision, const NetworkAddress &member, const Received &received)
+{
+    const auto takePage = [=, this](const std::optional<QJsonObject> &response) {
+        const QJsonObject json = response.value_or(QJsonObject());
+        const std::vector<Checkpoint> page = parseEach(json.value("checkpoints"_L1), parseCheckpoint);
+        const qint64 next = json.value("next"_L1).toInteger();
+        if (next <= qint64(revision))
+            return received(page);
+        coordinator.receive(page);
+        requestAfter(quint64(next), member, received);
+    };
+    peers.send(member, {{u"ask"_s, u"checkpoints"_s}, {u"after"_s, qint64(revision)}},
+               CheckpointSchedule::responseTimeout, takePage);
+}
+
+/// Returns the response to requestAfter().
+QJsonObject HookService::Private::checkpointsAfter(const QJsonValue &revision) const
+{
+    const Checkpoints &all = notifier.checkpoints();
+    if (revision.isUndefined()) // Compat(0.5.0): These nodes ask only once.
+        return {{u"checkpoints"_s, toJsonArray(all.since(0))}};
+    const std::vector<Checkpoint> page = all.since(quint64(revision.toInteger()), CheckpointSchedule::maxTransfer);
+    QJsonObject response{{u"checkpoints"_s, toJsonArray(page)}};
+    if (page.size() == CheckpointSchedule::maxTransfer)
+        response.insert(u"next"_s, qint64(all.revisionOf(page.back().hook)));
+    return response;
 }
 
 void HookService::Private::send(const CheckpointSchedule::Transfer &transfer, Done done)
@@ -230,7 +293,7 @@ void HookService::Private::respond(const QByteArray &text, const HookPeers::Rece
         coordinator.receive(parseEach(json->value("tell"_L1), parseCheckpoint));
         responded(QJsonObject());
     } else if (json->value("ask"_L1).toString() == "checkpoints"_L1) {
-        responded(QJsonObject{{u"checkpoints"_s, toJsonArray(notifier.checkpoints().since(0))}});
+        responded(checkpointsAfter(json->value("after"_L1)));
     } else {
         queries.respond(*json, responded);
     }

@@ -5,6 +5,7 @@
 
 #include "hooks/hooksender.h"
 #include "hooks/notificationqueue.h"
+#include "http/workingmemory.h"
 #include "live/liveness.h"
 #include "resource/problem.h"
 #include "result.h"
@@ -18,6 +19,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <tuple>
 #include <vector>
 
@@ -33,6 +35,7 @@ struct HookSetup {
     const GossipService &gossip;
     const Liveness &liveness;
     PeerSecurity &security;
+    WorkingMemory &memory;
     /// Returns the beginning of `uri` in notifications: "http://10.0.0.1:6553", without a slash at the end.
     std::function<QByteArray()> publicUrl;
     HookSender::Settings sender{};
@@ -50,8 +53,9 @@ struct HookAttempt {
 struct HookSelection {
     ResourcePath path; ///< A Hook; or Hooks or AllHooks for their members,
     Selection selection{}; ///< limited to these.
+    bool isForClient = false; ///< The request is refused if the states need too much memory.
 
-    bool operator==(const HookSelection &) const = default;
+    bool operator==(const HookSelection &other) const { return path == other.path && selection == other.selection; }
     /// An arbitrary order, for sets.
     bool operator<(const HookSelection &other) const
     {
@@ -72,11 +76,20 @@ struct ShownHookState {
 
     bool operator==(const ShownHookState &) const = default;
 };
-using ShownHookStates = std::map<ResourcePath, ShownHookState>;
+/// The states of some hooks, by their paths.
+struct ShownHookStates : std::map<ResourcePath, ShownHookState> {
+    // Only if HookSelection::isForClient:
+    std::shared_ptr<MemoryReservation> reservation{}; ///< For this object and two copies.
+    std::optional<Problem> refusal{}; ///< Why there are no states.
+};
 
 /// This node's part in delivering web-hooks. While it leads, it notifies them of changes. Every node stores checkpoints
 /// for the next leader, and asks the leader for the states of hooks. It connects HookCoordinator and HookQueries to
 /// the network, the disk and the clocks, on a thread of its own ("hooks").
+///
+/// Memory: on the leader, a web-hook whose receiver is down needs 3 KB in all, and up to 2 KB more for a long reason,
+/// its own receiver and many former leaders. The details of undelivered changes, the AttemptLog and the commits that
+/// wait for the thread each take at most a 64th of the node's memory, and the connections a 16th.
 ///
 /// Threads: created, started and destroyed on the main thread; everything else can be called from any thread. The
 /// Writer and the HTTP workers must have stopped before this is destroyed. The functions with a callback call it once,

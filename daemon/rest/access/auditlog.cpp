@@ -27,7 +27,7 @@ namespace nesoi
 namespace
 {
 
-constexpr qsizetype maxPendingAuditBytes = 8 * 1024 * 1024;
+constexpr qint64 maxPendingAuditBytes = 8 * 1024 * 1024;
 constexpr auto droppedLinesInterval = std::chrono::seconds(1); ///< Dropped lines are reported within this time.
 
 constexpr auto maxAuditWait = std::chrono::milliseconds(250);
@@ -70,8 +70,9 @@ std::optional<QString> AuditLog::check(const QString &file)
     return cannotWriteAuditLog(file);
 }
 
-std::optional<QString> AuditLog::start()
+std::optional<QString> AuditLog::start(qint64 memory)
 {
+    m_maxPendingBytes = std::min(memory / 128, maxPendingAuditBytes);
     if (!open())
         return cannotWriteAuditLog(m_file);
     QFile marker(m_marker);
@@ -86,7 +87,7 @@ std::optional<QString> AuditLog::start()
 void AuditLog::add(QByteArrayView lines)
 {
     std::unique_lock lock(m_mutex);
-    if (m_pending.size() > maxPendingAuditBytes)
+    if (m_pending.size() > m_maxPendingBytes)
         return drop(lines.count('\n'));
     m_pending += lines;
     ++m_added;

@@ -31,8 +31,8 @@ public:
 
     /// Returns why start() would fail, without creating the file.
     [[nodiscard]] static std::optional<QString> check(const QString &file);
-    /// Opens the file and starts the thread. Returns why that has failed.
-    [[nodiscard]] std::optional<QString> start();
+    /// Opens the file and starts the thread. Returns why that has failed. memory: the limit of the node.
+    [[nodiscard]] std::optional<QString> start(qint64 memory);
     /// Makes the next lines go to the file that now has the name.
     void reopen() { m_mustReopen = true; }
 
@@ -51,6 +51,7 @@ private:
 
     const QString m_file;
     const QString m_marker;
+    qint64 m_maxPendingBytes = 0; ///< Set by start().
     std::atomic<bool> m_mustReopen{false};
     std::atomic<quint64> m_dropped{0};
 

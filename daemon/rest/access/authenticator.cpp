@@ -135,7 +135,8 @@ bool Authenticator::verify(const Request &request, std::function<void()> resume)
         = [this, mailbox = request.mailbox, authorization, resume = std::move(resume)](const SignInResult &result) {
               mailbox->post([this, authorization, resume, result] {
                   if (result)
-                      m_signIns.insert({authorization, *result}, m_node.liveness.now());
+                      m_signIns.insert({authorization, *result}, m_node.liveness.now(),
+                                       m_node.writer.memory().limit / std::ssize(m_node.workers));
                   else
                       m_refusedJwt.emplace(authorization, result.error());
                   resume();

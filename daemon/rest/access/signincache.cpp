@@ -35,18 +35,19 @@ SignInCache::Entry *SignInCache::find(QByteArrayView authorization)
     return found != m_entries.end() && QByteArrayView(found->authorization) == authorization ? &*found : nullptr;
 }
 
-void SignInCache::insert(Entry entry, qint64 now)
+void SignInCache::insert(Entry entry, qint64 now, qint64 memory)
 {
     if (m_bytes >= m_sweepAt) {
+        const qint64 maxBytes = std::min(memory / 32, maxSignInBytes);
         m_entries.removeIf([now](QHash<size_t, Entry>::iterator one) { return one->jwt->expires <= now; });
         m_bytes = 0;
         for (const Entry &one : std::as_const(m_entries))
             m_bytes += signInBytesOf(one);
-        if (m_bytes > maxSignInBytes / 2) {
+        if (m_bytes > maxBytes / 2) {
             m_entries.clear();
             m_bytes = 0;
         }
-        m_sweepAt = std::max(2 * m_bytes, minSignInSweepBytes);
+        m_sweepAt = std::max(2 * m_bytes, std::min(minSignInSweepBytes, maxBytes));
     }
     m_bytes += signInBytesOf(entry);
     const size_t key = signInKeyOf(entry.authorization);

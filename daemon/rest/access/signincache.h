@@ -26,7 +26,8 @@ public:
 
     /// Returns null if there is none. The result is valid until the next change.
     [[nodiscard]] Entry *find(QByteArrayView authorization);
-    void insert(Entry entry, qint64 now);
+    /// memory: the worker's share of the node's memory. The cache takes at most a 32nd of it.
+    void insert(Entry entry, qint64 now, qint64 memory);
     void remove(QByteArrayView authorization);
 
 private:

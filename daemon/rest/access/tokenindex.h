@@ -64,6 +64,9 @@ struct TrustedIssuers {
 
 /// The tokens that clients can use at present: those in the Store, and the administrators'.
 ///
+/// Memory: with its record and its account, a token needs 1.6 KB, and 210 bytes for each rule. Each previous secret
+/// adds a copy of the token, with 95 bytes for each rule.
+///
 /// Threads: committed() is called by the thread that writes, the rest can be called from any.
 class TokenIndex final : public CommitListener
 {

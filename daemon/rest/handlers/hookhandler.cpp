@@ -112,6 +112,7 @@ QByteArray entityTagWith(const QByteArray &tag, const ShownHookStates &states)
 ShownHookStates statesOf(const std::vector<RecordPointer> &records, const ShownHookStates &states)
 {
     ShownHookStates found;
+    found.reservation = states.reservation;
     for (const RecordPointer &record : records) {
         if (const auto state = states.find(record->path()); state != states.end())
             found.insert(*state);
@@ -144,6 +145,8 @@ Response getHooks(const Store &store, const Read &read, const ShownHookStates &s
 {
     if (!read.isSeen(store))
         return LongPolls::notSeenYet();
+    if (states.refusal)
+        return Response::refusal(*states.refusal);
     return read.path.kind() == Kind::Hook ? answerOne(store, read, states) : answerAll(store, read, states);
 }
 

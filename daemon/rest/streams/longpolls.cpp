@@ -57,7 +57,7 @@ Response granted(const Read &read, Response &&response)
 
 HookSelection hooksOf(const Read &read)
 {
-    HookSelection hooks{read.path, read.selection};
+    HookSelection hooks{.path = read.path, .selection = read.selection, .isForClient = true};
     if (!read.path.isRecord() && !read.mayReadAll())
         hooks.selection.limit = -1; // The page contains other hooks than the first ones.
     return hooks;

@@ -1,0 +1,187 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""The history, transfers, searches, lists of secrets and web-hooks need bounded memory, or are refused."""
+
+import json
+import re
+import resource
+import socket
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from support.needs import needs
+from support.patience import eventually
+from support.processes import MEMORY, Node
+from support.receiver import Receiver
+from support.transfers import TransferTest, export_of
+
+MIB = 1 << 20
+
+
+def tiny_values(value: int, **more: object) -> dict:
+    """Returns an application of 800 KB, which needs more than 60 MB as a tree."""
+    return {"name": "large", "config": {"list": [value] * 400_000} | more}
+
+
+def hosts(count: int) -> dict:
+    return {f"/srv/shop/h{i}": {"name": f"h{i}", "endpoints": {"http": "127.0.0.1:80"}} for i in range(count)}
+
+
+def hooks(subject: str, count: int, endpoint: str) -> dict:
+    return {f"{subject}/web-hooks/k{i}": {"name": f"k{i}", "endpoint": f"{endpoint}{i}"} for i in range(count)}
+
+
+def mebibytes(node: Node, key: str) -> float:
+    return int(re.findall(rf"{key}:\s+(\d+)", Path(f"/proc/{node.pid}/status").read_text())[0]) / 1024
+
+
+class BoundedTest(TransferTest):
+    parent_folder = MEMORY
+
+    def setUp(self) -> None:
+        super().setUp()
+        if re.search(r"lib[at]san", subprocess.run(["ldd", self.nesoid], capture_output=True, text=True).stdout):
+            self.skipTest("Sanitizers need more memory than these limits allow.")
+        self._run_nesoid("--new-secrets-key", self.folder / "secrets")
+        self.node = self.start_with_key("--secrets-key-file", self.folder / "secrets", "--threads", 2)
+
+    def restart(self, limit: int = resource.RLIM_INFINITY) -> None:
+        """A new process has no free memory in store, so its peak shows what a request needs."""
+        self.node.kill()
+        self.node.start(wrapper=["prlimit", f"--data={limit}:"])
+
+    def put(self, path: str, document: dict) -> None:
+        self.assertLess(self.begin(self.node, "PUT", path, json.dumps(document, separators=(",", ":")))
+                        .getresponse().status, 300)
+
+    def read_within(self, limit: float, target: str, clients: int = 4) -> dict:
+        """Checks the layout of the response, and that it needs at most this many MiB."""
+        self.restart()
+        Path(f"/proc/{self.node.pid}/clear_refs").write_text("5")
+        before = mebibytes(self.node, "VmRSS")
+        with ThreadPoolExecutor(clients) as pool:
+            body, *_ = pool.map(lambda _: self.send(200, self.node, "GET", target).body, range(clients))
+        self.assertLess(mebibytes(self.node, "VmHWM") - before, limit, target)
+        document = json.loads(body)
+        self.assertTrue(body.decode() == json.dumps(document, indent=2) + "\n", body[:1000])
+        return document
+
+
+@needs("long", cores=1)
+class LargeApplications(BoundedTest):
+    def test_reads_make_no_copy_and_no_tree(self) -> None:
+        version = self.send(201, self.node, "PUT", "/secrets/db", "x").json()["version"]
+        # Only the first of these is a reference. The last member of a canonical text has no comma.
+        large = tiny_values(0, a="nesoi-secret(db)", b="\nesoi-secret(no)", z="Needle")
+        self.put("/app/large", large)
+        text = {"name": "text", "config": "x" * 100_000, "zone": 1}
+        self.put("/app/text", text)
+        resources = {"/app/large": large | {"nesoi_secrets": {"db": version}}, "/app/text": text}
+        self.assertTrue(self.read_within(10, "/export")["resources"] == resources)
+        self.assertTrue(self.read_within(10, "/history?at=2999-01-01T00:00:00Z")["resources"] == resources)
+        [found] = self.read_within(6, "/search?q=neeDLE")["resources"]
+        self.assertEqual((found["matches"], found["lines"][0]["line"]), (1, 400_007))
+        self.assertEqual(self.read_within(6, "/app/large/secrets")["secrets"],
+                         [{"latest": version, "name": "db", "state": "current", "version": version}])
+
+    def test_values_are_parsed_only_if_they_fit(self) -> None:
+        for value in 0, 1:
+            self.put("/app/large", tiny_values(value))
+            self.node.put("/app/small", {"config": {"port": value}})
+        chat = Receiver(self, 200)
+        self.node.put("/app/large/web-hooks/chat", {"endpoint": f"mattermost+{chat.url}hook"})
+        self.assertEqual(self.node.get("/history?keys=true&path=/app/large&limit=1")[0]["keys"], ["list"])
+        self.restart(192 * MIB)
+
+        [small, large] = self.node.get("/history?keys=true&limit=3")[1:]
+        self.assertEqual((small["keys"], large["keys"], large["keys_incomplete"]), (["port"], [], True))
+        file = export_of({"/app/large": tiny_values(2), "/app/large/schema": {"type": "object"}})
+        self.assertEqual(self.send(503, self.node, "POST", "/import", file).json()["subtype"], "memory")
+        self.fill(self.node, {"/app/large": {"name": "large", "config": {"list": []}}})
+        self.assertIn("changed `/app/large`.", chat.await_next().json()["text"])
+
+    def test_a_search_ends_its_page_after_a_megabyte(self) -> None:
+        config = ["x" * 300 + "needle" + "x" * 300] * 5
+        self.fill(self.node, {f"/app/a{i}": {"name": f"a{i}", "config": config} for i in range(600)})
+        found, page = [], {"next": ""}
+        while "next" in page:
+            response = self.send(200, self.node, "GET", f"/search?q=needle&limit=1000&after={page['next']}")
+            self.assertLess(len(response.body), 1.25 * MIB)
+            page = response.json()
+            found += [one["path"] for one in page["resources"]]
+        self.assertEqual(found, sorted(f"/app/a{i}" for i in range(600)))
+
+
+@needs("long", cores=1)
+class Secrets(BoundedTest):
+    def test_lists_and_values_are_printed_in_parts(self) -> None:
+        values = {f"s{i:02}": "\x01" * 65_000 + str(i) for i in range(50)}
+        pins = {name: self.send(201, self.node, "PUT", f"/secrets/{name}", value).json()["version"]
+                for name, value in values.items()}
+        config = [f"nesoi-secret({name})" for name in pins]
+        self.fill(self.node, {f"/app/a{i}": {"name": f"a{i}", "config": config} for i in range(300)})
+        listed = self.read_within(10, "/secrets", 2)["secrets"]
+        self.assertEqual([(one["name"], len(one["used_by"])) for one in listed], [(name, 300) for name in pins])
+        self.assertEqual(self.node.get("/secrets/s07"), listed[7])
+        query = "&".join(f"pin={name}:{version}" for name, version in pins.items())
+        self.assertTrue(self.read_within(12, f"/secret-values?{query}", 2) == values)
+
+
+@needs("long", cores=1)
+class WebHooks(BoundedTest):
+    def test_waiting_notifications_lose_their_details_but_arrive(self) -> None:
+        self.restart(256 * MIB)
+        receiver, chat = Receiver(self, 503), Receiver(self, 503)
+        self.fill(self.node, hooks("/srv/shop", 400, receiver.url))
+        self.node.put("/srv/shop/web-hooks/chat", {"endpoint": f"mattermost+{chat.url}hook"})
+        self.fill(self.node, hosts(60))
+        eventually("all have failed", lambda: all(one.get("failures") for one in self.node.get("/web-hooks").values()))
+        before = len(receiver.notifications), len(chat.notifications)
+        receiver.status = chat.status = 200
+
+        def received() -> dict:
+            return {one.json()["name"]: one.json() for one in receiver.notifications[before[0]:]}
+
+        eventually("all are notified", lambda: len(received()) == 400 and len(chat.notifications) > before[1])
+        self.assertEqual({len(one.get("changes", [])) for one in received().values()} - {60}, {0})
+        self.assertIn("and 57 more", chat.notifications[-1].json()["text"])
+        self.assertEqual(len(self.read_within(6, "/leftovers?token=admin")["admin"]["web_hooks"]), 401)
+
+    def test_a_small_node_opens_few_connections(self) -> None:
+        self.restart(256 * MIB)
+        for number in range(30):
+            silent = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+            self.fill(self.node, hooks(f"/app/a{number}", 12, f"http://127.0.0.1:{silent.getsockname()[1]}/"))
+        self.fill(self.node, {f"/app/a{number}": {"name": f"a{number}", "config": 1} for number in range(30)})
+        seen = []
+
+        def are_all_due() -> bool:
+            page = self.node.request("GET", "/metrics")[1]
+            seen[:] = map(int, re.findall(rb"(?m)^nesoi_hooks_(?:waiting|under_way) (\d+)", page))
+            return sum(seen) == 360
+
+        eventually("all are due", are_all_due)
+        self.assertLess(seen[1], 120)
+
+    def test_a_list_with_too_many_states_is_refused_but_its_pages_are_not(self) -> None:
+        self.fill(self.node, hooks("/app/shop", 4000, Receiver(self).url))
+        self.assertEqual(len(self.node.get("/web-hooks")), 4000)
+        limit = int(mebibytes(self.node, "VmData") + 24) * MIB
+        resource.prlimit(self.node.pid, resource.RLIMIT_DATA, (limit, resource.RLIM_INFINITY))
+        eventually("it is refused", lambda: b'"subtype": "memory"' in self.node.request("GET", "/web-hooks")[1])
+        self.assertEqual(len(self.node.get("/web-hooks?limit=300")), 300)
+
+    def test_a_new_leader_gets_all_pages_of_checkpoints(self) -> None:
+        node = self.start_node()
+        receiver = Receiver(self)
+        self.fill(node, hooks("/app/shop", 1100, receiver.url))
+        node.put("/app/shop", {"config": 1})
+        eventually("all are notified", lambda: len(receiver.notifications) >= 1100)
+        other = self.start_node("--seed", f"127.0.0.1:{node.port}", "--priority", 1)
+        eventually("it leads", lambda: b"\nnesoi_cluster_is_leader 1" in other.request("GET", "/metrics")[1])
+        other.put("/app/shop", {"config": 2})
+        uri = f"{other.url}/app/shop"
+        eventually("it notifies all", lambda: len({one.json()["name"] for one in receiver.notifications[1100:]
+                                                   if one.json()["uri"] == uri}) == 1100)
