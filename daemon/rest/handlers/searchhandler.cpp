@@ -152,10 +152,8 @@ std::optional<ResourcePath> Searches::collectionAfter(const ResourcePath &collec
     if (collection.kind() == Kind::AllHooks)
         return ResourcePath::tokens();
     const QByteArray service = collection.kind() == Kind::Service ? collection.name().toByteArray() : QByteArray();
-    const Services next = m_store.services({.after = service, .limit = 1});
-    if (next.services.empty())
-        return ResourcePath::allHooks();
-    return *ResourcePath::services().member(next.services.front().name);
+    const RecordQueue hosts = m_store.hostsOfServices({.after = service, .limit = 1}).first;
+    return hosts.isEmpty() ? ResourcePath::allHooks() : hosts.first()->path().collection();
 }
 
 } // namespace nesoi
