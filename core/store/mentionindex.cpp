@@ -88,17 +88,17 @@ void MentionIndex::replace(const Record *before, const Record *after)
         m_mentions.insert({hashOfMention(after->pathKind(), name), after});
 }
 
-std::vector<ResourcePath> MentionIndex::find(ResourceKind kind, const ResourcePath &mentioned) const
+std::vector<RecordPointer> MentionIndex::find(ResourceKind kind, const ResourcePath &mentioned) const
 {
-    std::vector<ResourcePath> paths;
+    std::vector<RecordPointer> records;
     for (const size_t name : {hashOfMention(kind, asStd(mentioned.name())), hashOfMention(kind, {})}) {
         auto mention = m_mentions.partitionPoint([name](const Mention &one) { return one.name < name; });
         for (; mention != m_mentions.end() && mention->name == name; ++mention) {
             if (mention->record->pathKind() == kind)
-                paths.push_back(mention->record->path());
+                records.emplace_back(mention->record);
         }
     }
-    return paths;
+    return records;
 }
 
 } // namespace nesoi

@@ -30,8 +30,8 @@ public:
     /// points to a record until it is replaced, but does not keep it alive.
     void replace(const Record *before, const Record *after);
 
-    /// Returns the paths of the records of one kind, each once.
-    [[nodiscard]] std::vector<ResourcePath> find(ResourceKind kind, const ResourcePath &mentioned) const;
+    /// Returns the records of one kind, each once.
+    [[nodiscard]] std::vector<RecordPointer> find(ResourceKind kind, const ResourcePath &mentioned) const;
 
 private:
     struct Mention {

@@ -340,8 +340,7 @@ std::vector<RecordPointer> Store::recordsMentioning(const ResourcePath &mentione
     std::vector<RecordPointer> records;
     {
         const std::shared_lock lock(m_mutex);
-        for (const ResourcePath &path : m_mentions.find(kind, mentioned))
-            records.push_back(findLive(path));
+        records = m_mentions.find(kind, mentioned);
     }
     std::ranges::sort(records, {}, [](const RecordPointer &record) {
         return std::pair(asStd(collectionText(record->pathText())), asStd(record->pathText()));
