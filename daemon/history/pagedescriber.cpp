@@ -18,7 +18,6 @@
 #include <QJsonDocument>
 
 #include <algorithm>
-#include <span>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -31,7 +30,7 @@ namespace
 
 constexpr qsizetype maxDescribedBytes = 2 * 1024 * 1024;
 constexpr size_t maxMissingTexts = 32;
-constexpr size_t maxMaskingSchemas = 20;
+constexpr qsizetype maxMaskingSchemas = 20;
 
 /// Parses what a list needs of a rollout or a proposal. The candidate is not among it, because that may be large.
 ConfigValue parseListedMembers(QByteArrayView text)
@@ -77,8 +76,13 @@ PageDescriber::PageDescriber(HistoryAccess &access, HistoryQuery query, bool fin
     , m_page(std::move(page))
     , m_reservation(access.memory)
 {
+    QSet<ResourcePath> schemas;
+    for (const Version &version : m_page.versions) {
+        if (const ResourcePath subject = version.record->path().subject(); subject.kind() == ResourceKind::Application)
+            schemas.insert(subject.part(ResourceKind::Schema));
+    }
     if (const auto reader = access.reader(); reader && findsKeys)
-        m_schemas = (*reader)->schemaVersions();
+        m_schemas = (*reader)->schemaVersions(schemas, maxMaskingSchemas);
 }
 
 std::vector<VersionName> PageDescriber::begin()
@@ -210,10 +214,10 @@ QJsonObject PageDescriber::describeKeys(const ResourcePath &path, Text before, T
 /// Returns the latest schemas of an application. What an earlier one has marked as a secret is still one.
 std::vector<ConfigValue> PageDescriber::readSchemas(const ResourcePath &application)
 {
-    const std::vector<VersionName> &names = m_schemas[application.part(ResourceKind::Schema)];
+    const ResourcePath path = application.part(ResourceKind::Schema);
     std::vector<ConfigValue> schemas;
-    for (const VersionName &name : std::span(names).last(std::min(names.size(), maxMaskingSchemas))) {
-        if (Text schema = read(name.path, name.version))
+    for (const RecordVersion &version : m_schemas.value(path)) {
+        if (Text schema = read(path, version))
             schemas.push_back(*std::move(schema));
     }
     return schemas;

@@ -56,7 +56,7 @@ private:
     std::set<size_t> m_unfinished; ///< The versions for which a text is missing.
     std::vector<VersionName> m_missing;
     std::map<VersionName, RecordPointer> m_received;
-    QHash<ResourcePath, std::vector<VersionName>> m_schemas;
+    QHash<ResourcePath, std::vector<RecordVersion>> m_schemas; ///< For the applications of the page.
     qsizetype m_bytes = 0; ///< Of the texts that were read, and the keys that were found.
     MemoryReservation m_reservation;
     qint64 m_valueBytes = 0; ///< What the values of the present version need.

@@ -12,6 +12,8 @@
 #include <QScopeGuard>
 
 #include <algorithm>
+#include <map>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -21,9 +23,11 @@ namespace nesoi
 namespace
 {
 
-/// The index also contains rows that were deleted in the meantime. It is made again when it has doubled and has this
-/// many more entries.
+/// The index also contains rows that were deleted in the meantime. It is made again when it has grown by half and
+/// by this many more entries.
 constexpr size_t minGrowth = 10'000;
+/// Limits the versions that a page needs only to find lost updates. Further back, these are not marked any more.
+constexpr size_t maxVersionsBesidePage = 10'000;
 constexpr int maxScannedRows = 32'768; ///< At once: takes some milliseconds.
 constexpr qsizetype maxScannedBytes = qsizetype(8) * 1024 * 1024; ///< The same for the texts that a scan checks.
 
@@ -41,7 +45,7 @@ class PathStates
 public:
     enum State : quint8 { Unknown, Ignored, Selected, IsInPage, HasChangedSince, Done };
 
-    PathStates(const HistoryQuery &query, const std::vector<ResourcePath> &paths)
+    PathStates(const HistoryQuery &query, const NumberedPaths &paths)
         : m_query(query)
         , m_paths(paths)
         , m_states(paths.size())
@@ -52,13 +56,13 @@ public:
     {
         State &state = m_states[path];
         if (state == Unknown)
-            state = m_query.selects(m_paths[path]) ? Selected : Ignored;
+            state = m_query.selects(m_paths.at(path)) ? Selected : Ignored;
         return state;
     }
 
 private:
     const HistoryQuery &m_query;
-    const std::vector<ResourcePath> &m_paths;
+    const NumberedPaths &m_paths;
     std::vector<State> m_states;
 };
 
@@ -91,6 +95,25 @@ bool RowFilter::selects(QByteArrayView path) const
         return true;
     const auto [byte, mask] = bitOfPath(path, bits.size());
     return (bits.at(byte) & mask) != 0;
+}
+
+quint32 NumberedPaths::add(const ResourcePath &path)
+{
+    const size_t hash = qHash(path.text(), m_seed);
+    if (const auto known = m_numbers.constFind(hash); known != m_numbers.constEnd())
+        return *known;
+    m_texts.insert(m_texts.end(), path.text().begin(), path.text().end());
+    m_ends.push_back(std::ssize(m_texts));
+    m_kinds.push_back(path.kind());
+    return *m_numbers.insert(hash, quint32(size() - 1));
+}
+
+ResourcePath NumberedPaths::at(quint32 number) const
+{
+    const qint64 begin = number == 0 ? 0 : m_ends[number - 1];
+    QByteArray text(m_ends[number] - begin, Qt::Uninitialized);
+    std::copy_n(m_texts.begin() + begin, text.size(), text.begin());
+    return ResourcePath::restore(m_kinds[number], std::move(text));
 }
 
 HistoryReader::HistoryReader(Database &&database, DamageListener foundDamage)
@@ -152,21 +175,34 @@ Result<std::vector<Version>, StorageError> HistoryReader::find(const HistoryQuer
 std::vector<size_t> HistoryReader::choosePage(const HistoryQuery &query, size_t &end) const
 {
     PathStates states(query, m_paths);
+    const auto isBeside = [&query](const Entry &entry) {
+        return (query.before && entry.version >= *query.before) || (entry.isMadeByHost && !query.kinds.hasHosts);
+    };
     end = m_entries.size();
     for (quint64 taken = 0; end > 0 && taken < query.limit;) {
         const Entry &entry = m_entries[--end];
-        if ((query.before && entry.version >= *query.before) || (entry.isMadeByHost && !query.kinds.hasHosts)
-            || states[entry.path] == PathStates::Ignored)
+        if (isBeside(entry) || states[entry.path] == PathStates::Ignored)
             continue;
         states[entry.path] = PathStates::IsInPage;
         // A version has two rows for a while if it has arrived again with its fields.
         if (end == 0 || m_entries[end - 1].version != entry.version || m_entries[end - 1].path != entry.path)
             ++taken;
     }
+    std::map<quint32, size_t> beside; // Counts them by their paths.
+    size_t allBeside = 0;
+    for (size_t i = end; i < m_entries.size(); ++i) {
+        if (const Entry &entry = m_entries[i]; isBeside(entry) && states[entry.path] == PathStates::IsInPage) {
+            ++beside[entry.path];
+            ++allBeside;
+        }
+    }
+    const size_t share = allBeside <= maxVersionsBesidePage ? allBeside : maxVersionsBesidePage / beside.size() + 1;
+
     std::vector<size_t> chosen;
     for (size_t i = m_entries.size(); i-- > 0;) {
-        auto &state = states[m_entries[i].path];
-        if (state != PathStates::IsInPage)
+        const Entry &entry = m_entries[i];
+        auto &state = states[entry.path];
+        if (state != PathStates::IsInPage || (i >= end && isBeside(entry) && beside[entry.path]-- > share))
             continue;
         chosen.push_back(i);
         if (i < end)
@@ -208,7 +244,7 @@ Result<std::vector<RecordPointer>, StorageError> HistoryReader::read(std::span<c
     std::vector<RecordPointer> records;
     for (const auto &[path, version] : versions) {
         for (const Entry &entry : std::ranges::equal_range(m_entries, version, {}, &Entry::version)) {
-            if (m_paths[entry.path] != path)
+            if (m_paths.at(entry.path) != path)
                 continue;
             const auto record = readRecord(entry.sequence);
             if (!record)
@@ -221,12 +257,16 @@ Result<std::vector<RecordPointer>, StorageError> HistoryReader::read(std::span<c
     return records;
 }
 
-QHash<ResourcePath, std::vector<VersionName>> HistoryReader::schemaVersions() const
+QHash<ResourcePath, std::vector<RecordVersion>> HistoryReader::schemaVersions(const QSet<ResourcePath> &schemas,
+                                                                              qsizetype max) const
 {
-    QHash<ResourcePath, std::vector<VersionName>> versions;
-    for (const Entry &entry : m_entries) {
-        if (const ResourcePath &path = m_paths[entry.path]; path.kind() == ResourceKind::Schema)
-            versions[path].push_back({path, entry.version});
+    QHash<ResourcePath, std::vector<RecordVersion>> versions;
+    for (const Entry &entry : std::views::reverse(m_entries)) {
+        if (m_paths.kindAt(entry.path) != ResourceKind::Schema)
+            continue;
+        if (const ResourcePath path = m_paths.at(entry.path);
+            schemas.contains(path) && std::ssize(versions[path]) < max)
+            versions[path].push_back(entry.version);
     }
     return versions;
 }
@@ -325,15 +365,14 @@ StorageError HistoryReader::reportReadError() const
 
 void HistoryReader::dropIndex()
 {
-    m_entries = {};
+    m_entries = std::deque<Entry>();
     m_paths = {};
-    m_pathIndexes = {};
     m_lastSequence = 0;
 }
 
 std::optional<StorageError> HistoryReader::updateIndex()
 {
-    if (m_entries.size() > 2 * m_entriesAtFirst + minGrowth)
+    if (m_entries.size() > m_entriesAtFirst + m_entriesAtFirst / 2 + minGrowth)
         dropIndex();
     const std::optional<qint64> last = m_database.integer("SELECT max(seq) FROM log");
     if (!last)
@@ -364,14 +403,9 @@ void HistoryReader::addEntry(const Statement &row)
     const std::optional<ResourcePath> path = ResourcePath::fromKnownRecordText(row.bytes(3));
     if (!path || isOfSecrets(path->text()))
         return;
-    auto index = m_pathIndexes.constFind(*path);
-    if (index == m_pathIndexes.constEnd()) {
-        index = m_pathIndexes.insert(*path, quint32(m_paths.size()));
-        m_paths.push_back(*path);
-    }
     m_entries.push_back({.version = {{quint64(row.integer(1))}, {quint64(row.integer(2))}},
                          .sequence = row.integer(0),
-                         .path = *index,
+                         .path = m_paths.add(*path),
                          .isMadeByHost = path->kind() == ResourceKind::Host && reasonIn(row.bytes(4)).isEmpty()});
 }
 

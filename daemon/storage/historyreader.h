@@ -10,8 +10,11 @@
 
 #include <QByteArray>
 #include <QHash>
+#include <QRandomGenerator>
+#include <QSet>
 #include <QString>
 
+#include <deque>
 #include <functional>
 #include <optional>
 #include <span>
@@ -95,11 +98,29 @@ struct RowPage {
     quint64 last = 0; ///< The last row of the file.
 };
 
+/// Gives each path a number. It needs about 30 bytes for one, besides its text.
+class NumberedPaths
+{
+public:
+    [[nodiscard]] quint32 add(const ResourcePath &path); ///< Returns the same number for the same path.
+    [[nodiscard]] ResourcePath at(quint32 number) const;
+    [[nodiscard]] ResourceKind kindAt(quint32 number) const { return m_kinds[number]; }
+    [[nodiscard]] size_t size() const { return m_kinds.size(); }
+
+private:
+    std::deque<char> m_texts;
+    std::deque<qint64> m_ends; ///< Of the paths in m_texts.
+    std::vector<ResourceKind> m_kinds;
+    QHash<size_t, quint32> m_numbers; ///< By the hashes of the paths.
+    size_t m_seed = QRandomGenerator::global()->generate64();
+};
+
 /// Reads old versions from the data file, with a connection of its own, so that writes never wait for it.
 ///
 /// The file has no index for this, because each write would have to update it. Instead there is one in memory. It is
 /// made when find() or read() needs it, and continued at later calls. dropIndex() frees its memory. scan() and
-/// readRows() need no index, and do a bounded amount of work.
+/// readRows() need no index, and do a bounded amount of work. The index needs 32 bytes for each version in the file,
+/// and NumberedPaths. It is made again when half as many more were added.
 ///
 /// It returns nothing from a row whose checksum is wrong. Such a row counts as deleted, so callers ask other members.
 ///
@@ -121,8 +142,9 @@ public:
     [[nodiscard]] Result<std::vector<Version>, StorageError> find(const HistoryQuery &query);
     /// Returns those of these versions that still exist, with their texts.
     [[nodiscard]] Result<std::vector<RecordPointer>, StorageError> read(std::span<const VersionName> versions);
-    /// Returns the versions of all schemas as of the last find() or read(), the oldest first.
-    [[nodiscard]] QHash<ResourcePath, std::vector<VersionName>> schemaVersions() const;
+    /// Returns the latest versions of some schemas as of the last find() or read(), at most max of each.
+    [[nodiscard]] QHash<ResourcePath, std::vector<RecordVersion>> schemaVersions(const QSet<ResourcePath> &schemas,
+                                                                                 qsizetype max) const;
     void dropIndex();
 
     /// Returns the next selected versions in the order of the file. after: RowPage::reached, or 0.
@@ -152,9 +174,8 @@ private:
     Database m_database;
     Statement m_selectRow;
     DamageListener m_foundDamage;
-    std::vector<Entry> m_entries; ///< All versions in the file, the oldest first.
-    std::vector<ResourcePath> m_paths;
-    QHash<ResourcePath, quint32> m_pathIndexes;
+    std::deque<Entry> m_entries; ///< All versions in the file, the oldest first.
+    NumberedPaths m_paths;
     qint64 m_lastSequence = 0; ///< The index contains the rows up to this one.
     size_t m_entriesAtFirst = 0; ///< When the index was made.
 };

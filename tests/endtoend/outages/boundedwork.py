@@ -115,6 +115,26 @@ class LargeApplications(BoundedTest):
 
 
 @needs("long", cores=1)
+class LongHistory(BoundedTest):
+    def test_a_page_far_back_loads_only_some_of_the_newer_versions(self) -> None:
+        for value in range(4):
+            self.node.put("/app/shop", {"config": value})
+        newest, *older = self.node.get("/app/shop/history")
+
+        def write(count: int) -> None:
+            connection = self.begin(self.node, "GET", "/livez")
+            for value in range(count):
+                connection.getresponse().read()
+                connection.request("PUT", "/app/shop", json.dumps({"name": "shop", "config": value}),
+                                   {"Authorization": f"Bearer {self.node.token}"})
+            self.assertEqual(connection.getresponse().status, 200)
+
+        with ThreadPoolExecutor(2) as pool:
+            list(pool.map(write, [13_000] * 2))
+        self.assertEqual(self.read_within(7, "/app/shop/history?before=" + newest["etag"].strip('"'), 1), older)
+
+
+@needs("long", cores=1)
 class Secrets(BoundedTest):
     def test_lists_and_values_are_printed_in_parts(self) -> None:
         values = {f"s{i:02}": "\x01" * 65_000 + str(i) for i in range(50)}
