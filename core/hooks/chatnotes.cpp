@@ -56,26 +56,25 @@ bool isOfBareKey(const ConfigDifference &difference)
     return value == R"("")" || value == R"("=")" || value == "null";
 }
 
-/// Returns whether some texts can be compared with little memory, which they can up to some thousand keys.
-bool areCheapToCompare(std::initializer_list<QByteArrayView> texts)
+/// Returns about how much memory a comparison of some texts needs.
+qint64 bytesToCompare(std::initializer_list<QByteArrayView> texts)
 {
-    constexpr qint64 maxBytes = 8 << 20;
     qint64 bytes = 0;
     for (const QByteArrayView text : texts) {
         const JsonShape shape = JsonShape::of(text);
         bytes += 2 * (shape.treeBytes() + shape.dottedKeyBytes) + (text.contains("nesoi_file") ? shape.fileBytes() : 0);
     }
-    return bytes <= maxBytes;
+    return bytes;
 }
 
 /// Returns the keys that differ between the files of two texts of an application. A secret counts as one key. Returns
 /// none if one of them may be a part of a value, if they do not tell the whole change, or if the texts are too large.
 std::set<QByteArray> changedKeys(const Store &store, const ResourcePath &path, QByteArrayView before,
-                                 QByteArrayView after)
+                                 QByteArrayView after, qint64 maxBytes)
 {
     const auto parse = [](QByteArrayView text) { return parseJsonOrNull(asStd(text)); };
     const RecordPointer schema = store.find(path.part(ResourceKind::Schema));
-    if (!areCheapToCompare({before, after, textIfLive(schema)}))
+    if (bytesToCompare({before, after, textIfLive(schema)}) > maxBytes)
         return {};
     const std::vector<ConfigValue> schemas(schema ? 1 : 0, parse(textIfLive(schema)));
     const ConfigValue oldDocument = parse(before);
@@ -129,7 +128,7 @@ quint64 hashOfRollout(QByteArrayView text)
     return hash.low;
 }
 
-std::optional<ChatNote> noteOfRollout(const Store &store, const Record &record)
+std::optional<ChatNote> noteOfRollout(const Store &store, const Record &record, qint64 maxBytes)
 {
     const auto rollout = record.isTombstone() ? std::nullopt : Rollout::parse(record);
     if (!rollout)
@@ -141,7 +140,7 @@ std::optional<ChatNote> noteOfRollout(const Store &store, const Record &record)
     const ResourcePath &path = rollout->candidate.path;
     if (kind == NoteKind::RolloutStarted) {
         const RecordPointer application = store.find(path);
-        note.names = changedKeys(store, path, textIfLive(application), rollout->candidate.text);
+        note.names = changedKeys(store, path, textIfLive(application), rollout->candidate.text, maxBytes);
         note.approvers = rollout->approvedBy;
         note.isEmergency = note.isUrgent = rollout->isUrgent;
     } else if (rollout->failure) {
@@ -174,7 +173,7 @@ quint64 hashOfProposal(QByteArrayView text)
 }
 
 /// Returns nothing if the application has changed since the proposal.
-std::optional<ChatNote> noteOfProposal(const Store &store, const Record &record)
+std::optional<ChatNote> noteOfProposal(const Store &store, const Record &record, qint64 maxBytes)
 {
     const auto kind = kindOfProposalNote(record.body());
     const auto proposal = kind ? RolloutProposal::parse(record) : std::nullopt;
@@ -190,7 +189,8 @@ std::optional<ChatNote> noteOfProposal(const Store &store, const Record &record)
     return ChatNote{.kind = *kind,
                     .client = proposal->client,
                     .reason = proposal->reason,
-                    .names = changedKeys(store, application->path(), application->body(), proposal->candidate.text)};
+                    .names
+                    = changedKeys(store, application->path(), application->body(), proposal->candidate.text, maxBytes)};
 }
 
 std::optional<ChatNote> noteOfHost(const Change &change, NoteKind kind, bool isRevived)
@@ -278,7 +278,7 @@ void ChatNotes::add(const ChatNotes &later)
     omitted += later.omitted;
 }
 
-std::optional<ChatNote> noteOfChange(const Store &store, const Change &change, bool isRevived)
+std::optional<ChatNote> noteOfChange(const Store &store, const Change &change, bool isRevived, qint64 maxBytes)
 {
     const Record &record = *change.after;
     const QByteArrayView before = textIfLive(change.before);
@@ -296,13 +296,15 @@ std::optional<ChatNote> noteOfChange(const Store &store, const Change &change, b
     case ResourceKind::Maintenance:
         return noteOfMaintenance(record);
     case ResourceKind::Rollout:
-        return hashOfRollout(before) == hashOfRollout(record.body()) ? std::nullopt : noteOfRollout(store, record);
+        return hashOfRollout(before) == hashOfRollout(record.body()) ? std::nullopt
+                                                                     : noteOfRollout(store, record, maxBytes);
     case ResourceKind::Proposal:
-        return hashOfProposal(before) == hashOfProposal(record.body()) ? std::nullopt : noteOfProposal(store, record);
+        return hashOfProposal(before) == hashOfProposal(record.body()) ? std::nullopt
+                                                                       : noteOfProposal(store, record, maxBytes);
     case ResourceKind::Application: {
         ChatNote note = noteBy(kind, record);
         if (kind == NoteKind::Changed)
-            note.names = changedKeys(store, record.path(), before, record.body());
+            note.names = changedKeys(store, record.path(), before, record.body(), maxBytes);
         return note;
     }
     default:
@@ -315,7 +317,8 @@ ChatNote noteOfExpiry(const Record &host)
     return withHost({.kind = NoteKind::Expired}, host.path());
 }
 
-ChatNotes notesOfState(const Store &store, const ResourcePath &subject, std::span<const RecordPointer> dead)
+ChatNotes notesOfState(const Store &store, const ResourcePath &subject, std::span<const RecordPointer> dead,
+                       qint64 maxBytes)
 {
     ChatNotes notes{.notes = {ChatNote()}};
     if (subject.kind() == ResourceKind::Service) {
@@ -329,10 +332,10 @@ ChatNotes notesOfState(const Store &store, const ResourcePath &subject, std::spa
         notes.add(noteBy(application->isTombstone() ? NoteKind::Deleted : NoteKind::Changed, *application));
         const RecordPointer rollout = store.find(subject.part(ResourceKind::Rollout));
         const bool isNewer = rollout && rolloutBaseOf(rollout->body()) == application->version();
-        if (const auto note = isNewer ? noteOfRollout(store, *rollout) : std::nullopt)
+        if (const auto note = isNewer ? noteOfRollout(store, *rollout, maxBytes) : std::nullopt)
             notes.add(*note);
         const RecordPointer proposal = store.find(subject.part(ResourceKind::Proposal));
-        if (const auto note = proposal ? noteOfProposal(store, *proposal) : std::nullopt)
+        if (const auto note = proposal ? noteOfProposal(store, *proposal, maxBytes) : std::nullopt)
             notes.add(*note);
     }
     return notes;

@@ -81,11 +81,13 @@ struct ChatNotes {
 };
 
 /// Returns nothing if people need not know of the change, like a heartbeat or the next step of a rollout.
-[[nodiscard]] std::optional<ChatNote> noteOfChange(const Store &store, const Change &change, bool isRevived);
+/// maxBytes: the note names no keys if finding them would need more memory.
+[[nodiscard]] std::optional<ChatNote> noteOfChange(const Store &store, const Change &change, bool isRevived,
+                                                   qint64 maxBytes);
 [[nodiscard]] ChatNote noteOfExpiry(const Record &host);
 /// Describes a subject whose changes are not known. dead: all dead hosts, or at least those of the subject.
 [[nodiscard]] ChatNotes notesOfState(const Store &store, const ResourcePath &subject,
-                                     std::span<const RecordPointer> dead);
+                                     std::span<const RecordPointer> dead, qint64 maxBytes);
 
 /// Like subjectState(), but it changes only with what people are told.
 [[nodiscard]] quint64 chatState(const Store &store, const ResourcePath &subject, std::span<const RecordPointer> dead);

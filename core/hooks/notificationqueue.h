@@ -112,6 +112,7 @@ public:
         int maxInFlight = 512;
         int maxPerReceiver = 12; ///< Part of maxInFlight.
         qint64 maxSummaryBytes = 64 << 20;
+        qint64 maxComparisonBytes = 256 << 20; ///< For finding the keys that a message to a chat names
     };
     using RandomBits = std::function<quint64()>;
 

@@ -81,6 +81,7 @@ Notifier::Notifier(NodeId author, const Store &store, DeadHosts deadHosts, Notif
     : m_author(author)
     , m_store(store)
     , m_deadHosts(std::move(deadHosts))
+    , m_maxComparisonBytes(settings.maxComparisonBytes)
     , m_queue(settings, std::move(random))
 {
 }
@@ -204,7 +205,7 @@ void Notifier::changed(const Change &change, bool isRevived, MonotonicMs now)
             continue;
         if (hook.registration.chat) {
             if (!std::exchange(isNoteKnown, true))
-                chatNote = noteOfChange(m_store, change, isRevived);
+                chatNote = noteOfChange(m_store, change, isRevived, m_maxComparisonBytes);
             if (chatNote)
                 notify(hook, {.chat = {{*chatNote}}}, now);
         } else if (changesSubject && (!isMereRefresh || hook.registration.refreshes)) {
@@ -284,7 +285,7 @@ ChangeSummary Notifier::unknownChangeFor(const ParsedHook &hook) const
     const ResourcePath subject = hook.record.path().subject();
     ChangeSummary summary = unknownChange(m_store, subject);
     if (hook.registration.chat)
-        summary.chat = notesOfState(m_store, subject, deadHostsFor(hook.record));
+        summary.chat = notesOfState(m_store, subject, deadHostsFor(hook.record), m_maxComparisonBytes);
     return summary;
 }
 

@@ -110,6 +110,7 @@ private:
     const NodeId m_author;
     const Store &m_store;
     const DeadHosts m_deadHosts;
+    const qint64 m_maxComparisonBytes;
     NotificationQueue m_queue;
     Checkpoints m_checkpoints;
     struct Sent {

@@ -116,7 +116,8 @@ struct HookService::Private final : QObject, HookCoordinator::Environment {
                       [this](const ResourcePath &service) { return setup.liveness.dead(service); },
                       NotificationQueue::Settings{.maxInFlight = setup.sender.maxInFlight(),
                                                   .maxPerReceiver = HookSender::connectionsPerReceiver(),
-                                                  .maxSummaryBytes = maxQueueBytes},
+                                                  .maxSummaryBytes = maxQueueBytes,
+                                                  .maxComparisonBytes = 4 * maxQueueBytes},
                       randomBits};
     HookCoordinator coordinator{*this, notifier, setup.writer.checkpoints()};
     HookPeers peers{setup.gossip.view()->cluster, setup.security, this};
