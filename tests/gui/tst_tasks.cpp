@@ -317,6 +317,8 @@ void TasksTest::undoTheCauseOfAnOutage()
     // The same from the Overview, with a policy that requires a rollout although no instance could try one.
     QVERIFY(fixture.put(file, "max: 1\n"));
     window.open({pageId::overview});
+    QTRY_VERIFY(
+        rest.get("/status").body.contains("service-unhealthy")); // The hidden list may still show the last outage.
     QTRY_VERIFY(isDown());
     const QString attempt = jsonOf(rest.put(file, "max: 2\n")).value(u"updated_at").toString(); // It is no cure.
     QVERIFY(!attempt.isEmpty());
