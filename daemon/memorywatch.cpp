@@ -70,15 +70,23 @@ MemoryWatch::MemoryWatch(const Store &store)
     : m_store(store)
     , m_status(QStringLiteral("/proc/self/status"), O_RDONLY)
 {
-    readLimits();
-    m_limitsTimer.callOnTimeout([this] { readLimits(); });
-    m_limitsTimer.start(std::chrono::seconds(10));
+    readSlowValues();
+    m_slowValuesTimer.callOnTimeout([this] { readSlowValues(); });
+    m_slowValuesTimer.start(std::chrono::seconds(10));
 }
 
-void MemoryWatch::readLimits()
+void MemoryWatch::countOldVersionsWith(std::function<qint64()> count)
+{
+    m_countOldVersions = std::move(count);
+    readSlowValues();
+}
+
+void MemoryWatch::readSlowValues()
 {
     const CgroupLimits limits = CgroupLimits::read();
+    const qint64 oldVersions = m_countOldVersions();
     const std::lock_guard lock(m_mutex);
+    m_use.oldVersions = oldVersions;
     m_usable = usableMemoryWith(limits);
     m_use.throttledAbove = limits.throttledAboveBytes.value_or(MemoryUse().throttledAbove);
 }
@@ -111,7 +119,8 @@ MemoryUse MemoryWatch::measure()
 void MemoryWatch::warn() const
 {
     const bool isThrottledFirst = m_use.throttledAbove < m_use.limit;
-    qCWarning(lcNode, "This node uses %lld of %lld MiB of memory, and %s. Delete resources, or give all nodes more memory.",
+    qCWarning(lcNode,
+              "This node uses %lld of %lld MiB of memory, and %s. Delete resources, or give all nodes more memory.",
               m_use.needed() >> 20, std::min(m_use.limit, m_use.throttledAbove) >> 20,
               isThrottledFirst ? "is slowed down beyond that limit (MemoryHigh=)" : "refuses new data from 70% on");
 }

@@ -9,6 +9,7 @@
 #include <QDeadlineTimer>
 #include <QTimer>
 
+#include <functional>
 #include <mutex>
 
 namespace nesoi
@@ -25,17 +26,21 @@ class MemoryWatch
 public:
     explicit MemoryWatch(const Store &store);
 
+    /// Makes it ask a function for MemoryUse::oldVersions from time to time. Call it on the thread that has created it.
+    void countOldVersionsWith(std::function<qint64()> count);
+
     /// Returns a result that is at most some milliseconds old, so each write can afford the call. Logs a warning from
     /// time to time while the use is high.
     [[nodiscard]] MemoryUse measure();
 
 private:
-    void readLimits();
+    void readSlowValues();
     void warn() const;
 
     const Store &m_store;
     const Descriptor m_status; ///< Stays open, because clients may use up all descriptors.
-    QTimer m_limitsTimer;
+    std::function<qint64()> m_countOldVersions = [] { return 0; };
+    QTimer m_slowValuesTimer;
 
     std::mutex m_mutex; ///< Guards what follows.
     qint64 m_usable = 0; ///< usableMemory()

@@ -287,17 +287,22 @@ struct DataParts {
 
 std::optional<QString> DataParts::open(const Options &options, const ClusterKeys &keys)
 {
+    // Writes that wait for a slow disk must not fill the memory. The largest one always fits.
+    const qint64 maxQueuedBytes
+        = std::clamp<qint64>(memory.measure().limit / 16, 2 * maxFileDocumentBytes, Writer::Settings().maxQueuedBytes);
     auto opened = Writer::open({.file = options.dataFile,
                                 .historyBytes = options.historyBytes,
                                 .hasClusterKey = !keys.isEmpty(),
                                 .mayLoseKey = options.isOpen,
                                 .joinsCluster = !options.seeds.isEmpty() || options.beginAlone == BeginAlone::Never},
-                               {.maxStorage = options.maxStorage > 0 ? options.maxStorage : usableMemory() / 2,
+                               {.maxQueuedBytes = maxQueuedBytes,
+                                .maxStorage = options.maxStorage > 0 ? options.maxStorage : usableMemory() / 2,
                                 .measureMemory = [this] { return memory.measure(); }},
                                store, clock);
     if (!opened)
         return opened.error().sentence;
     writer = *std::move(opened);
+    memory.countOldVersionsWith([this] { return writer->statistics().log.historyRows; });
     if (options.beginAlone == BeginAlone::Never && !options.seeds.isEmpty() && writer->hadData()
         && writer->savedRoster().past == Roster::Past::Alone && store.size().stored > 0 && !Recovery::find(store))
         qCWarning(lcNode,

@@ -14,12 +14,18 @@ namespace nesoi
 namespace
 {
 
-constexpr qint64 costOfRecord = 300;
-constexpr qint64 costOfHost = 500;
-constexpr qint64 costOfService = 1500;
+// Bytes beside the text. docs/internals/memory.md says which structures need them.
+constexpr qint64 costOfRecord = 220;
+constexpr qint64 costOfHost = 550;
+constexpr qint64 costOfService = 2000;
 constexpr qint64 costOfLabel = 100;
-constexpr qint64 costOfEndpoint = 100;
-constexpr qint64 costOfUsedApplication = 100;
+constexpr qint64 costOfEndpoint = 150;
+constexpr qint64 costOfMention = 40;
+constexpr qint64 costOfHostUnderFloor = 340;
+constexpr qint64 costOfReport = 300;
+constexpr qint64 costOfParsedRecord = 1500;
+constexpr qint64 costOfRule = 250;
+constexpr qint64 costOfHook = 3000;
 
 /// Returns the number of lines in a top-level array or object of a canonical text.
 qint64 countLinesOfMember(QByteArrayView text, QByteArrayView key)
@@ -33,14 +39,32 @@ qint64 countLinesOfMember(QByteArrayView text, QByteArrayView key)
 
 qint64 costOfIndexes(ResourceKind kind, QByteArrayView body)
 {
+    using enum ResourceKind;
     switch (kind) {
-    case ResourceKind::Host:
+    case Host:
         return costOfHost + costOfLabel * countLinesOfMember(body, "labels")
             + costOfEndpoint * countLinesOfMember(body, "endpoints")
-            + costOfUsedApplication * countLinesOfMember(body, "using");
+            + costOfMention * countLinesOfMember(body, "using");
+    case Report:
+    case Health:
+        return costOfReport + costOfMention * body.count("\"/app/");
+    case Token:
+    case Policy:
+        return costOfParsedRecord + costOfRule * body.count('\n') + 2 * body.size();
+    case Hook:
+        return costOfHook;
+    case Rollout:
+    case Proposal:
+        return costOfParsedRecord;
     default:
         return 0;
     }
+}
+
+/// The allocator rounds the block up.
+qint64 costOfBlock(QByteArrayView path, QByteArrayView body)
+{
+    return (path.size() + body.size()) * 9 / 8 + costOfRecord;
 }
 
 } // namespace
@@ -54,8 +78,7 @@ qint64 MemoryCost::parsingOf(QByteArrayView body)
 
 MemoryCost MemoryCost::of(ResourceKind kind, QByteArrayView path, QByteArrayView body)
 {
-    const qint64 block = (path.size() + body.size()) * 9 / 8; // The allocator rounds it up.
-    return {.lasting = block + costOfRecord + (body.isEmpty() ? 0 : costOfIndexes(kind, body)),
+    return {.lasting = costOfBlock(path, body) + (body.isEmpty() ? 0 : costOfIndexes(kind, body)),
             .parsing = parsingOf(body)};
 }
 
@@ -76,7 +99,7 @@ void MemoryCosts::replace(const Record *before, const Record *after)
 
 MemoryCost MemoryCosts::total(qsizetype services) const
 {
-    return {.lasting = m_lasting + services * costOfService,
+    return {.lasting = m_lasting + services * costOfService + (m_floors > 0 ? m_ofHolds : 0),
             .parsing = m_parsing.empty() ? 0 : m_parsing.rbegin()->first};
 }
 
@@ -86,6 +109,10 @@ void MemoryCosts::count(const Record &record, qint64 sign)
     m_lasting += sign * cost.lasting;
     if (cost.parsing > 0 && (m_parsing[cost.parsing] += sign) == 0)
         m_parsing.erase(cost.parsing);
+    if (record.pathKind() == ResourceKind::Policy && !topLevelMember(record.body(), "floor").isNull())
+        m_floors += sign;
+    if (record.pathKind() == ResourceKind::Host && !topLevelMember(record.body(), "ttl").isNull())
+        m_ofHolds += sign * (costOfHostUnderFloor + costOfBlock(record.pathText(), record.body()));
 }
 
 } // namespace nesoi

@@ -36,6 +36,8 @@ private:
     void count(const Record &record, qint64 sign);
 
     qint64 m_lasting = 0;
+    qint64 m_floors = 0; ///< The number of policies that have one
+    qint64 m_ofHolds = 0; ///< What floors would need to hold all hosts that can expire. Each gets a standInFor().
     std::map<qint64, qint64> m_parsing; ///< The number of records with each MemoryCost::parsing but 0
 };
 

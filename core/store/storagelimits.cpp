@@ -24,6 +24,7 @@ constexpr double maxMemoryForSmallWrites = 0.9;
 constexpr double maxMemoryForRequests = 0.95;
 
 constexpr qint64 memoryWithoutData = 8 << 20;
+constexpr qint64 memoryOfOldVersion = 48;
 constexpr qint64 parsesAtOnce = 2; ///< For a read, and on a thread of the node. Neither can be refused.
 
 QByteArray describeUsage(const Account &account)
@@ -86,17 +87,22 @@ void MemoryUse::update(qint64 nowUsed, qint64 nowLimit, const Store &store)
         storedWithRoom = store.size().stored;
 }
 
+qint64 MemoryUse::expected() const
+{
+    return memoryWithoutData + ofData.lasting + oldVersions * memoryOfOldVersion;
+}
+
 qint64 MemoryUse::needed(const StorageGrowth &growth) const
 {
     // A part of what no write may fill is enough to parse most resources.
     const qint64 forParsing = parsesAtOnce * std::max(ofData.parsing, growth.memory.parsing) - limit / 20;
-    const qint64 forData = memoryWithoutData + ofData.lasting + growth.memory.lasting + std::max<qint64>(forParsing, 0);
+    const qint64 forData = expected() + growth.memory.lasting + std::max<qint64>(forParsing, 0);
     return std::max(used + growth.total, forData);
 }
 
 qint64 MemoryUse::roomForRequests() const
 {
-    const qint64 taken = std::max(used, memoryWithoutData + ofData.lasting) + parsesAtOnce * ofData.parsing;
+    const qint64 taken = std::max(used, expected()) + parsesAtOnce * ofData.parsing;
     // The allocator keeps what earlier requests have freed, so some memory is available however much seems to be used.
     return std::max(qint64(maxMemoryForRequests * double(limit)) - taken, limit / 64);
 }

@@ -39,6 +39,7 @@ enum class WritePurpose : quint8 {
 struct MemoryUse {
     qint64 used = 0; ///< As it was measured
     MemoryCost ofData{}; ///< Store::memoryCost()
+    qint64 oldVersions = 0; ///< How many the history has. Its index is built when a client asks for them.
     qint64 limit = std::numeric_limits<qint64>::max();
     qint64 throttledAbove = std::numeric_limits<qint64>::max(); ///< `MemoryHigh=`, which only causes the warning
     /// Store::Size::stored at the last time when the memory was not full. The data may always return to this size,
@@ -54,6 +55,7 @@ struct MemoryUse {
     [[nodiscard]] double ratio() const;
     [[nodiscard]] bool isHigh() const; ///< Whether the operator should be warned.
     [[nodiscard]] bool isFull() const; ///< Whether the node begins to refuse new data.
+    [[nodiscard]] qint64 expected() const; ///< What the node will use at rest, once it has built all indexes
 };
 
 /// Returns a clause that names the accounts which use most of the storage.

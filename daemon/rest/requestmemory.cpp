@@ -4,6 +4,7 @@
 #include "rest/requestmemory.h"
 
 #include "common/files/formats/parsingcost.h"
+#include "resource/jsonshape.h"
 #include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/handlers.h"
@@ -27,7 +28,11 @@ qint64 costOfRequestBody(const ApiCall &call, const Route &route)
     const bool hasOnlyText = route.handler == putFile || route.handler == postBatch || route.handler == putSecret
         || (route.handler == postRollout && !call.target.value("document"))
         || (route.handler == postCheck && call.target.value("format"));
-    return std::max<qint64>(copies * body.size(), hasOnlyText ? 0 : parsingCostOfJson(asStd(body)));
+    constexpr qsizetype maxCheapBytes = 1024; // This spares heartbeats and most other writes a scan.
+    if (hasOnlyText || body.size() <= maxCheapBytes)
+        return copies * body.size();
+    const JsonShape shape = JsonShape::of(body);
+    return parsingCostOfJson(shape.canonicalBytes, shape.values);
 }
 
 qint64 costOfStoredResource(const ApiCall &call, const Route &route)

@@ -79,14 +79,12 @@ void KeyCollector::reserve()
 
 void KeyCollector::addApplication(const Record &application)
 {
-    constexpr qint64 bytesPerValue = 256;
     const std::string_view body = asStd(application.body());
     // One application is refused only if its keys are many times as large as it is.
     if (m_query.scope->isRecord())
         m_freeBytes = 4 * std::ssize(body) + 1024 * 1024;
     else
-        m_parsingBytes
-            = std::max<qint64>(m_parsingBytes, 4 * std::ssize(body) + std::ranges::count(body, '\n') * bytesPerValue);
+        m_parsingBytes = std::max(m_parsingBytes, MemoryCost::parsingOf(application.body()));
     reserve();
     if (m_refusal)
         return;
@@ -191,6 +189,10 @@ ConsulAnswer readConsulKeys(const Store &store, WorkingMemory &memory, const Con
         bytes += application->body().size();
     if (bytes > maxKeyQueryBytes)
         return tooManyKeys();
+    MemoryReservation forOne(memory);
+    const bool isOfOne = query.scope->isRecord() && !applications.empty();
+    if (auto problem = forOne.waitFor(isOfOne ? MemoryCost::parsingOf(applications.front()->body()) : 0))
+        return {.refusal = std::move(problem)};
     KeyCollector collector(query, memory);
     for (const RecordPointer &application : applications) {
         collector.addApplication(*application);

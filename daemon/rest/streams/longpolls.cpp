@@ -30,7 +30,8 @@ void forEachAt(const std::set<std::pair<Key, quint64>> &tokens, const Key &key, 
 
 bool isNotSeenYet(const Response &response)
 {
-    return response.status == 503;
+    // After a lack of memory, nothing would end the wait, and the client would miss the change.
+    return response.status == 503 && !(response.problem && response.problem->subtype == "memory");
 }
 
 bool isOfMaster(const Read &read)

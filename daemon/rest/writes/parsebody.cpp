@@ -66,7 +66,8 @@ QByteArray asUtf8(QByteArrayView body)
 DocumentLimits documentLimits(const NodeContext &node)
 {
     const HttpLimits &http = node.budget.limits;
-    return {.maxDepth = http.maxDepth, .maxFileBytes = http.maxBody, .maxJsonBytes = http.maxBody, .memory = &node.memory};
+    return {
+        .maxDepth = http.maxDepth, .maxFileBytes = http.maxBody, .maxJsonBytes = http.maxBody, .memory = &node.memory};
 }
 
 Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath &path, QByteArrayView body,

@@ -70,24 +70,13 @@ std::int64_t parsingCostOfJson(std::int64_t bytes, std::int64_t values)
     return copiesOfText * bytes + bytesPerJsonValue * values;
 }
 
-std::int64_t parsingCostOfJson(std::string_view text)
-{
-    std::int64_t values = 1;
-    bool isInString = false;
-    for (std::size_t i = 0; i < text.size(); i += text[i] == '\\' ? 2 : 1) {
-        isInString = isInString != (text[i] == '"');
-        values += !isInString && (text[i] == ',' || text[i] == '[' || text[i] == '{') ? 1 : 0;
-    }
-    return parsingCostOfJson(std::ssize(text), values);
-}
-
 std::int64_t parsingCostOfFile(ConfigFormat format, std::string_view text, const ParseLimits &limits)
 {
     const std::int64_t ofText = copiesOfText * std::ssize(text);
     if (format == ConfigFormat::Text)
         return ofText;
     if (format == ConfigFormat::Json)
-        return parsingCostOfJson(text);
+        return parsingCostOfJson(std::ssize(text), countAnyOf(text, ",[{"));
     if (hasOnlyStringValues(format))
         return ofText + bytesPerFileValue * countAnyOf(text, "\n\r");
     if (format == ConfigFormat::Toml)

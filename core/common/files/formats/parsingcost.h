@@ -16,7 +16,6 @@ namespace nesoi
 
 /// Returns what the tree of a JSON text needs, with some copies of the text.
 [[nodiscard]] std::int64_t parsingCostOfJson(std::int64_t bytes, std::int64_t values);
-[[nodiscard]] std::int64_t parsingCostOfJson(std::string_view text);
 
 /// Returns what a file needs with its outline, and with all that its YAML aliases copy within the limits.
 [[nodiscard]] std::int64_t parsingCostOfFile(ConfigFormat format, std::string_view text, const ParseLimits &limits);
