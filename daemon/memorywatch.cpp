@@ -120,7 +120,8 @@ void MemoryWatch::warn() const
 {
     const bool isThrottledFirst = m_use.throttledAbove < m_use.limit;
     qCWarning(lcNode,
-              "This node uses %lld of %lld MiB of memory, and %s. Delete resources, or give all nodes more memory.",
+              "This node needs %lld of %lld MiB of memory, counting all that its data can come to need, and %s. Delete "
+              "resources, or give all nodes more memory.",
               m_use.needed() >> 20, std::min(m_use.limit, m_use.throttledAbove) >> 20,
               isThrottledFirst ? "is slowed down beyond that limit (MemoryHigh=)" : "refuses new data from 70% on");
 }

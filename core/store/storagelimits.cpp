@@ -46,6 +46,15 @@ Problem quotaExceeded(const Account &account, qint64 growth)
             .subtype = "quota"};
 }
 
+Problem tooManyValues()
+{
+    return {.status = 507,
+            .type = "storage-full",
+            .detail = "The node has too little memory for a resource with this many values. Split it, store it with "
+                      "format=text, or give every node more memory.",
+            .subtype = "memory"};
+}
+
 Problem storageFull(StorageLimits::Shortage shortage, const QByteArray &usage)
 {
     if (shortage == StorageLimits::Shortage::Memory)
@@ -122,6 +131,11 @@ bool MemoryUse::isFull() const
     return double(needed()) >= fullMemory * double(limit);
 }
 
+bool MemoryUse::isExhausted() const
+{
+    return double(used) >= maxMemoryForSmallWrites * double(limit);
+}
+
 QByteArray describeLargestAccounts(const Store &store)
 {
     constexpr qsizetype maxNamed = 3;
@@ -186,7 +200,7 @@ bool StorageLimits::fitsMemory(QByteArrayView client, const StorageGrowth &growt
         return true;
     // A write that needs nothing more may be the way out, if the node has got more data than it would have accepted.
     if (growth.memory.lasting <= 0 && growth.memory.parsing == 0)
-        return double(m_memory.used) < maxMemoryForSmallWrites * double(m_memory.limit);
+        return !m_memory.isExhausted();
     // This much data is harmless even if it needs fifteen times its size.
     const qint64 little = m_memory.limit / 512;
     const qint64 excess = m_store.size().stored + added - m_memory.storedWithRoom.value_or(0);
@@ -207,6 +221,9 @@ std::optional<Problem> StorageLimits::check(QByteArrayView client, const Storage
     const bool hasStorage = fitsStorage(client, growth, purpose);
     if (hasStorage && fitsMemory(client, growth, purpose))
         return std::nullopt;
+    const StorageGrowth withoutParsing{growth.total, growth.own, {.lasting = growth.memory.lasting}};
+    if (hasStorage && growth.memory.lasting > 0 && fitsMemory(client, withoutParsing, purpose))
+        return tooManyValues();
     m_shortage = hasStorage ? Shortage::Memory : Shortage::Storage;
     if (const Account account = accountOf(client); !m_isOpen && !account.isOfAdministrator())
         return storageFull(m_shortage, describeUsage(account) + ", and the node's log shows who uses most");

@@ -13,6 +13,7 @@ namespace
 {
 
 constexpr qsizetype outputFree = 4096; ///< Responses up to this size are sent even if the budget is exhausted.
+constexpr qint64 harmlessInputBytes = 1 << 20; ///< Of all unfinished requests together
 constexpr qsizetype largeBodyBytes = 64 * 1024; ///< A larger body counts once for all its clients.
 
 /// Returns what a BodySource counts in the budget. Besides its part, it may keep replaced resources in memory.
@@ -41,7 +42,7 @@ bool HttpBudget::takeOutput(qint64 bytes, qint64 limit)
     return false;
 }
 
-bool HttpBudget::takeSharedOutput(const QByteArray &body, qint64 limit)
+bool HttpBudget::takeSharedOutput(const QByteArray &body, qint64 limit, bool mayWaitForMemory)
 {
     const std::pair key(body.constData(), body.size());
     const std::lock_guard lock(m_sharedMutex);
@@ -49,7 +50,7 @@ bool HttpBudget::takeSharedOutput(const QByteArray &body, qint64 limit)
         auto reservation = std::make_unique<MemoryReservation>(memory);
         const bool lacksMemory = reservation->growTo(body.size()).has_value();
         // One body always passes. It exists already, and the others wait for it.
-        if ((lacksMemory && !m_sharedBodies.empty()) || !takeOutput(body.size(), limit))
+        if ((lacksMemory && mayWaitForMemory && !m_sharedBodies.empty()) || !takeOutput(body.size(), limit))
             return false;
         m_sharedBodies[key].memory = std::move(reservation);
     }
@@ -74,18 +75,31 @@ BudgetShare::BudgetShare(HttpBudget &budget)
 
 bool BudgetShare::chargeInput(qint64 size, bool isEssential)
 {
+    const bool hasMemory = hasMemoryForInput(size, isEssential);
     const qint64 more = std::max<qint64>(0, size - inputFree) - m_input;
     if (more == 0)
-        return true;
+        return hasMemory;
     m_input += more;
     const qint64 total = m_budget.inputBuffered.fetch_add(more, std::memory_order_relaxed) + more;
-    if (size <= MemoryReservation::freeBytes || isEssential)
+    const qint64 limit = m_budget.limits.maxInputBuffered + (isEssential ? Reserve::extraBytes : 0);
+    return hasMemory && (more < 0 || total <= limit);
+}
+
+bool BudgetShare::hasMemoryForInput(qint64 size, bool isEssential)
+{
+    const qint64 more = size - std::exchange(m_heldInput, size);
+    if (more == 0)
+        return true;
+    const qint64 total = m_budget.inputHeld.fetch_add(more, std::memory_order_relaxed) + more;
+    if (size <= MemoryReservation::freeBytes)
         m_inputMemory.reset();
-    else if (!m_inputMemory)
+    if (more < 0 || isEssential)
+        return true;
+    if (size <= MemoryReservation::freeBytes) // Thousands of small ones add up, too.
+        return total <= harmlessInputBytes || !m_budget.memory.isExhausted();
+    if (!m_inputMemory)
         m_inputMemory = std::make_unique<MemoryReservation>(m_budget.memory);
-    if (m_inputMemory && m_inputMemory->growTo(size))
-        return false;
-    return more < 0 || total <= m_budget.limits.maxInputBuffered + (isEssential ? Reserve::extraBytes : 0);
+    return !m_inputMemory->growTo(size);
 }
 
 bool BudgetShare::reserveOutput(const Response &response, Claim claim)
@@ -103,12 +117,13 @@ bool BudgetShare::reserveOutput(const Response &response, Claim claim)
     if (claim.wouldOvertake && size > largeBodyBytes)
         limit = 0;
     if (size > largeBodyBytes && !claim.hasSource && !response.isStream && response.hasBody()) {
-        if (m_budget.takeSharedOutput(response.body, limit))
+        if (m_budget.takeSharedOutput(response.body, limit, !claim.isOfWrite))
             m_largeBody = response.body;
         return hasLargeBody();
     }
     auto memory = claim.hasSource ? std::make_unique<MemoryReservation>(m_budget.memory) : nullptr;
-    if ((memory && memory->growTo(2 * BodySource::partSize)) || !m_budget.takeOutput(size, limit))
+    const bool lacksMemory = memory && memory->growTo(2 * BodySource::partSize) && !claim.isOfWrite;
+    if (lacksMemory || !m_budget.takeOutput(size, limit))
         return false;
     m_output += size;
     m_sourceMemory = std::move(memory);

@@ -30,13 +30,14 @@ struct HttpBudget {
     Reserve reserve;
     WorkingMemory memory;
     std::atomic<qint64> inputBuffered{0};
+    std::atomic<qint64> inputHeld{0}; ///< Like inputBuffered, but with the bytes that are free there
     std::atomic<qint64> outputBuffered{0};
 
     void release(Place place); ///< Of a connection that no longer needs it.
     /// Adds bytes to outputBuffered, unless it would exceed the limit.
     [[nodiscard]] bool takeOutput(qint64 bytes, qint64 limit);
     /// The same for a body that counts once, however many clients receive it. Keep it until releaseSharedOutput().
-    [[nodiscard]] bool takeSharedOutput(const QByteArray &body, qint64 limit);
+    [[nodiscard]] bool takeSharedOutput(const QByteArray &body, qint64 limit, bool mayWaitForMemory);
     void releaseSharedOutput(const QByteArray &body);
 
 private:
@@ -62,12 +63,13 @@ public:
         bool hasSource = false; ///< A BodySource makes the rest of the body.
         bool isList = false;
         bool isEssential = false; ///< Reserve::isEssential()
+        bool isOfWrite = false; ///< A refusal for memory would hide that it has succeeded.
         bool wouldOvertake = false; ///< Earlier requests wait for room, so only a small response gets any.
     };
 
     explicit BudgetShare(HttpBudget &budget);
 
-    /// Sets the size of the buffered input. Returns false if it has grown beyond the budget.
+    /// Sets the size of the buffered input. Returns false if it has grown beyond the budget or the free memory.
     [[nodiscard]] bool chargeInput(qint64 size, bool isEssential);
     /// Takes the share of a response, if there is room. This happens before its first byte is sent, so the threads
     /// cannot all take the last room. chargeOutput() corrects the amount later.
@@ -78,8 +80,11 @@ public:
     void release();
 
 private:
+    [[nodiscard]] bool hasMemoryForInput(qint64 size, bool isEssential);
+
     HttpBudget &m_budget;
     qint64 m_input = 0;
+    qint64 m_heldInput = 0;
     qint64 m_output = 0;
     std::unique_ptr<MemoryReservation> m_inputMemory; ///< Only for a large request
     std::unique_ptr<MemoryReservation> m_sourceMemory; ///< Only for a BodySource

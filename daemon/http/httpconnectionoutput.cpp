@@ -73,6 +73,7 @@ void HttpConnection::send(Response &&response, QByteArrayView request)
     const BudgetShare::Claim claim{.hasSource = m_source != nullptr,
                                    .isList = m_handling.isList,
                                    .isEssential = m_isEssential,
+                                   .isOfWrite = QByteArrayView(HttpMetrics::methods[m_method]) != "GET",
                                    .wouldOvertake = canWait && m_handling.isList && m_attempt != Attempt::Repeated
                                        && !m_worker.m_queues[HttpWorker::Room].empty()};
     if (!m_headOnly && !m_share.reserveOutput(response, claim)) {

@@ -161,16 +161,20 @@ void Listener::decideAll()
 /// Takes a place for a connection, or returns Place::Refused without taking it. Returns nothing if it has to wait.
 std::optional<Place> Listener::takePlace(int descriptor)
 {
-    if (m_budget.connections.load(std::memory_order_relaxed) < m_budget.limits.maxConnections) {
+    constexpr int harmlessConnections = 256;
+    const int connections = m_budget.connections.load(std::memory_order_relaxed);
+    const bool lacksMemory = connections >= harmlessConnections && m_budget.memory.isExhausted();
+    if (connections < m_budget.limits.maxConnections && !lacksMemory) {
         m_budget.connections.fetch_add(1, std::memory_order_relaxed);
         return Place::Client;
     }
     if (m_limitWarning.hasExpired()) {
         m_limitWarning.setRemainingTime(limitWarningMs);
         qCWarning(lcHttp,
-                  "This node has reached its connection limit of %d, and refuses further clients. Raise "
-                  "--max-connections and the limit on open files, or spread the clients over more nodes.",
-                  m_budget.limits.maxConnections);
+                  "This node has reached its connection limit of %d, and refuses further clients. %s, or spread the "
+                  "clients over more nodes.",
+                  lacksMemory ? connections : m_budget.limits.maxConnections,
+                  lacksMemory ? "Give it more memory" : "Raise --max-connections and the limit on open files");
     }
     std::array<char, 64> first{};
     const ssize_t size = recv(descriptor, first.data(), first.size(), MSG_PEEK);

@@ -37,8 +37,6 @@ MemoryReservation::~MemoryReservation()
 {
     if (m_bytes > 0)
         m_memory.m_reserved -= m_bytes;
-    if (m_turn)
-        m_memory.m_lent -= m_borrowed;
 }
 
 std::optional<Problem> MemoryReservation::growTo(qint64 bytes)
@@ -50,8 +48,10 @@ std::optional<Problem> MemoryReservation::growTo(qint64 bytes)
     if (!m_memory.take(step))
         return Problem{.status = 503,
                        .type = "overloaded",
-                       .detail = "The node has too little free memory for this request: try again in a second, ask "
-                                 "for less at once, or give every node more memory.",
+                       .detail = "The node has too little free memory for this request, which needs "
+                           + QByteArray::number((bytes >> 20) + 1)
+                           + " MiB or more. If the node is busy, try again. Otherwise ask for less at once, use files "
+                             "with fewer values, or give every node more memory.",
                        .subtype = "memory"};
     m_bytes += step;
     return std::nullopt;
@@ -65,9 +65,7 @@ std::optional<Problem> MemoryReservation::waitFor(qint64 bytes)
     if (bytes <= m_memory.m_measure().roomForRequests() / 8 && !growTo(bytes))
         return std::nullopt;
     m_turn = std::unique_lock(m_memory.m_turn);
-    m_borrowed = std::clamp<qint64>(m_memory.m_measure().ofData.parsing - m_memory.m_lent, 0, bytes);
-    m_memory.m_lent += m_borrowed;
-    return growTo(bytes - m_borrowed);
+    return growTo(bytes - m_memory.m_measure().ofData.parsing);
 }
 
 } // namespace nesoi

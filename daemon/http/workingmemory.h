@@ -25,6 +25,9 @@ public:
     void limitBy(std::function<MemoryUse()> measure) { m_measure = std::move(measure); }
     [[nodiscard]] qint64 limit() const { return m_measure().limit; } ///< Of the whole node, for the sizes of caches
 
+    /// Returns whether the node should take on nothing that it can avoid, such as more connections.
+    [[nodiscard]] bool isExhausted() const { return m_measure().isExhausted(); }
+
     /// Uses MemoryReservation::waitFor().
     [[nodiscard]] std::optional<Problem> runWith(qint64 bytes, const std::function<void()> &work) override;
 
@@ -35,8 +38,7 @@ private:
 
     std::function<MemoryUse()> m_measure = [] { return MemoryUse(); };
     std::atomic<qint64> m_reserved = 0;
-    std::recursive_mutex m_turn; ///< Guards what follows.
-    qint64 m_lent = 0; ///< Of the memory that is set aside for parsing a stored resource
+    std::recursive_mutex m_turn; ///< For the memory that is set aside for parsing a stored resource
 };
 
 /// A share of the WorkingMemory, which it returns when it is destroyed. Keep it for as long as the memory is in use. A
@@ -64,7 +66,6 @@ private:
     WorkingMemory &m_memory;
     qint64 m_bytes = 0; ///< Beyond freeBytes
     std::unique_lock<std::recursive_mutex> m_turn;
-    qint64 m_borrowed = 0; ///< Its part of WorkingMemory::m_lent
 };
 
 } // namespace nesoi

@@ -4,7 +4,10 @@
 #include "rest/requestmemory.h"
 
 #include "common/files/formats/parsingcost.h"
+#include "common/values/jsonsyntax.h"
+#include "http/requestbody.h"
 #include "resource/jsonshape.h"
+#include "rest/consul/consulhandler.h"
 #include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/handlers.h"
@@ -12,6 +15,7 @@
 #include "rest/handlers/rollouthandler.h"
 
 #include <algorithm>
+#include <array>
 
 namespace nesoi
 {
@@ -37,15 +41,16 @@ qint64 costOfRequestBody(const ApiCall &call, const Route &route)
 
 qint64 costOfStoredResource(const ApiCall &call, const Route &route)
 {
-    // evaluateRead() reserves for the first, because a long poll makes its response later.
-    if (!call.resource || route.handler == getResource || route.access == Access::Consul
-        || route.handler == postKeepAlive || route.handler == deleteRecord)
+    // evaluateRead() reserves for the first two, because a long poll makes its response later. The others parse no
+    // stored resource, or leave that to the SchemaChecker.
+    static constexpr std::array exempt{getResource, getConsul, putRecord, deleteRecord, postKeepAlive};
+    if (!call.resource || std::ranges::count(exempt, route.handler) > 0)
         return 0;
     const bool isOfApplication = call.resource->text().startsWith("/app/");
     const qint64 once = parsingCostAt(call.node.store, isOfApplication ? call.resource->subject() : *call.resource);
     const bool patches = route.handler == patchRecord || (route.handler == postCheck && hasPatchType(call.request));
     if (patches) // It has the document, and the file with its outline before and after the change.
-        return 4 * once;
+        return 3 * once;
     return isOfApplication ? once : 0;
 }
 
@@ -63,9 +68,13 @@ std::optional<Response> handleWithinMemory(const ApiCall &call, const Route &rou
     const qint64 bytes = route.access == Access::Members
         ? 0
         : std::max(costOfRequestBody(call, route), costOfStoredResource(call, route));
-    if (const auto problem = reservation.waitFor(bytes))
-        return Response::refusal(*problem);
-    return route.handler(call);
+    const auto problem = reservation.waitFor(bytes);
+    if (!problem)
+        return route.handler(call);
+    const qint64 maxBody = call.node.budget.limits.maxBody;
+    const bool isTooLarge = route.method == Route::Method::Put && !call.request.body.contains("nesoi_file")
+        && qint64(compactJsonSize(asStd(call.request.body))) > maxBody;
+    return Response::refusal(isTooLarge ? bodyTooLarge(maxBody) : *problem); // Trying that one again would not help.
 }
 
 } // namespace nesoi

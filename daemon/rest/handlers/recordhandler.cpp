@@ -62,7 +62,9 @@ std::optional<Response> putRecord(const ApiCall &call)
 
     // What a GET returns can be sent back, also an old version. It may have been stored with other limits.
     // Compat(0.1.0): The same holds for a text with "nesoi_file", because these nodes did not check files.
-    auto write = prepareWrite(call, operation, parseBody(call.node, path, body, storedLimits));
+    DocumentLimits widest = storedLimits;
+    widest.memory = limits.memory;
+    auto write = prepareWrite(call, operation, parseBody(call.node, path, body, widest));
     if (!write || write->check(PendingWrite::Stage::Pins))
         return Response::of(document.error());
     return submitIfKnown(call, *write, document.error());

@@ -3,10 +3,12 @@
 
 """Nodes refuse new data before they run out of memory, and continue their other work."""
 
+import contextlib
 import itertools
 import json
 import re
 import resource
+import socket
 import subprocess
 from collections.abc import Callable
 from pathlib import Path
@@ -120,6 +122,27 @@ class ResourceLimits(MemoryTest):
         node.kill()
         node.start(wrapper=DATA_LIMIT)
 
+    def test_thousands_of_unfinished_requests(self) -> None:
+        node = self.start_limited(DATA_LIMIT)
+        self.flood(node, patches)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
+        head = f"PUT /app/a HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {node.token}\r\nContent-Length: 20000\r\n\r\n"
+        with contextlib.ExitStack() as connections:
+            for _ in range(6000):
+                with contextlib.suppress(ConnectionError):
+                    connection = connections.enter_context(socket.create_connection(("127.0.0.1", node.port)))
+                    connection.sendall(head.encode().ljust(15_000))
+            eventually("it still serves probes", lambda: node.request("GET", "/livez")[0] == 200)
+            self.assertLess(self.ratio(node), 1)
+
+    def test_a_small_node_says_why_it_refuses_a_document(self) -> None:
+        node = self.start_limited(DATA_LIMIT)
+        self.send(413, node, "PUT", "/app/shop", '{"name": "shop", "config": [' + "0," * 1_500_000 + "0]}")
+        refusal = self.send(507, node, "PUT", "/app/shop/config?format=json", "[" + "0," * 500_000 + "0]")
+        self.assertIn("this many values", refusal.json()["detail"])
+        for status, digit in (201, "0"), (200, "1"), (200, "2"):
+            self.send(status, node, "PUT", "/app/shop/config?format=json", "[" + f"{digit}," * 250_000 + "0]")
+
     def test_many_hosts(self) -> None:
         self.check_limit(DATA_LIMIT, hosts)
 
@@ -205,7 +228,7 @@ class ControlGroup(MemoryTest):
             self.node.put(f"/app/{number}", {"config": "x" * 1_000_000})
         self.assertGreater(self.ratio(self.node), 1)
         eventually("the status warns", lambda: self.warnings(self.node))
-        self.assertIn("of 32 MiB of memory, and is slowed down beyond that limit (MemoryHigh=)", self.node.log())
+        self.assertIn("is slowed down beyond that limit (MemoryHigh=)", self.node.log())
 
     def test_a_file_is_refused_before_it_is_parsed(self) -> None:
         values = "[" + "0," * 500_000 + "0]"
