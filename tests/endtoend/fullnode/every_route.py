@@ -115,7 +115,8 @@ class EveryRoute(LimitedNodeTest):
         versions |= {path: node.get(path)["latest"] for path in ("/secrets/s0-0", "/secrets/s0-1")}
         for status in 201, 200:
             beat = self.send(status, node, *put("/srv/shop/alive", **instance())[:3], {"Prefer": "keep-alive"})
-        return versions | {"heartbeat": beat.fields["ETag"], "proposal": "proposal=" + node.get("/app/reviewed/rollout/proposal")["id"],
+        return versions | {"heartbeat": beat.fields["ETag"],
+                           "proposal": "proposal=" + node.get("/app/reviewed/rollout/proposal")["id"],
                            "now": node.get("/tokens/t0-0")["updated_at"].replace(" ", "T")}
 
     def back_up(self) -> bytes:

@@ -7,17 +7,14 @@ import json
 import re
 import resource
 import socket
-import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from support.limitednodes import MIB, MeasuringTest, memory_of
 from support.needs import needs
 from support.patience import eventually
-from support.processes import MEMORY, Node
 from support.receiver import Receiver
-from support.transfers import TransferTest, export_of
-
-MIB = 1 << 20
+from support.transfers import export_of
 
 
 def tiny_values(value: int, **more: object) -> dict:
@@ -33,17 +30,9 @@ def hooks(subject: str, count: int, endpoint: str) -> dict:
     return {f"{subject}/web-hooks/k{i}": {"name": f"k{i}", "endpoint": f"{endpoint}{i}"} for i in range(count)}
 
 
-def mebibytes(node: Node, key: str) -> float:
-    return int(re.findall(rf"{key}:\s+(\d+)", Path(f"/proc/{node.pid}/status").read_text())[0]) / 1024
-
-
-class BoundedTest(TransferTest):
-    parent_folder = MEMORY
-
+class BoundedTest(MeasuringTest):
     def setUp(self) -> None:
         super().setUp()
-        if re.search(r"lib[at]san", subprocess.run(["ldd", self.nesoid], capture_output=True, text=True).stdout):
-            self.skipTest("Sanitizers need more memory than these limits allow.")
         self._run_nesoid("--new-secrets-key", self.folder / "secrets")
         self.node = self.start_with_key("--secrets-key-file", self.folder / "secrets", "--threads", 2)
 
@@ -60,10 +49,10 @@ class BoundedTest(TransferTest):
         """Checks the layout of the response, and that it needs at most this many MiB."""
         self.restart()
         Path(f"/proc/{self.node.pid}/clear_refs").write_text("5")
-        before = mebibytes(self.node, "VmRSS")
+        before = memory_of(self.node, "VmRSS")
         with ThreadPoolExecutor(clients) as pool:
             body, *_ = pool.map(lambda _: self.send(200, self.node, "GET", target).body, range(clients))
-        self.assertLess(mebibytes(self.node, "VmHWM") - before, limit, target)
+        self.assertLess(memory_of(self.node, "VmHWM") - before, limit * MIB, target)
         document = json.loads(body)
         self.assertTrue(body.decode() == json.dumps(document, indent=2) + "\n", body[:1000])
         return document
@@ -153,6 +142,7 @@ class Secrets(BoundedTest):
 class WebHooks(BoundedTest):
     def test_waiting_notifications_lose_their_details_but_arrive(self) -> None:
         self.restart(256 * MIB)
+        eventually("it leads", lambda: b"\nnesoi_cluster_is_leader 1" in self.node.request("GET", "/metrics")[1])
         receiver, chat = Receiver(self, 503), Receiver(self, 503)
         self.fill(self.node, hooks("/srv/shop", 400, receiver.url))
         self.node.put("/srv/shop/web-hooks/chat", {"endpoint": f"mattermost+{chat.url}hook"})
@@ -186,11 +176,10 @@ class WebHooks(BoundedTest):
         self.assertLess(seen[1], 120)
 
     def test_a_list_with_too_many_states_is_refused_but_its_pages_are_not(self) -> None:
-        self.fill(self.node, hooks("/app/shop", 4000, Receiver(self).url))
-        self.assertEqual(len(self.node.get("/web-hooks")), 4000)
-        limit = int(mebibytes(self.node, "VmData") + 24) * MIB
-        resource.prlimit(self.node.pid, resource.RLIMIT_DATA, (limit, resource.RLIM_INFINITY))
-        eventually("it is refused", lambda: b'"subtype": "memory"' in self.node.request("GET", "/web-hooks")[1])
+        self.fill(self.node, hooks("/app/shop", 8000, Receiver(self).url))
+        self.assertEqual(len(self.node.get("/web-hooks")), 8000)
+        self.restart(96 * MIB)
+        self.assertEqual(self.send(503, self.node, "GET", "/web-hooks").json()["subtype"], "memory")
         self.assertEqual(len(self.node.get("/web-hooks?limit=300")), 300)
 
     def test_a_new_leader_gets_all_pages_of_checkpoints(self) -> None:

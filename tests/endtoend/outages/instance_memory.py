@@ -5,31 +5,19 @@
 
 import contextlib
 import json
-import re
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
+from support.limitednodes import MIB, MeasuringTest, memory_of
 from support.needs import needs
-from support.processes import MEMORY, Node
-from support.transfers import TransferTest
 
-MIB = 1 << 20
 SHOP = "/app/shop"
 
 
-def memory_of(node: Node, field: str) -> int:
-    return 1024 * int(re.findall(rf"{field}:\s+(\d+)", Path(f"/proc/{node.pid}/status").read_text())[0])
-
-
 @needs("long", cores=1)
-class InstanceMemory(TransferTest):
-    parent_folder = MEMORY
-
+class InstanceMemory(MeasuringTest):
     def setUp(self) -> None:
         super().setUp()
-        if re.search(r"lib[at]san", subprocess.run(["ldd", self.nesoid], capture_output=True, text=True).stdout):
-            self.skipTest("Sanitizers keep memory that was freed.")
         self.node = self.start_node("--threads", 2)
         self.version = self.node.put(SHOP, {"config": 1})["updated_at"]
 

@@ -158,7 +158,7 @@ class ResourceLimits(MemoryTest):
             self.send(200, node, "GET", f"/app/{name}/history")
 
     def test_many_secret_versions(self) -> None:
-        self.check_limit(["prlimit", f"--as={1024 * MIB}"], secret_versions)
+        self.check_limit(["prlimit", f"--as={320 * MIB}"], secret_versions)
 
 
 @needs("long", "namespaces", cores=1)

@@ -3,18 +3,14 @@
 
 """The indexes of hosts and the views for discovery need little memory, whatever the hosts contain."""
 
-import re
 import socket
 import struct
-import subprocess
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
+from support.limitednodes import MIB, MeasuringTest, memory_of
 from support.needs import needs
-from support.processes import LIMIT, MEMORY, free_port
-from support.transfers import TransferTest
+from support.processes import LIMIT, free_port
 
-MIB = 1 << 20
 A, AAAA, SRV = 1, 28, 33
 
 
@@ -23,13 +19,9 @@ def address(number: int) -> str:
 
 
 @needs("long", cores=1)
-class Views(TransferTest):
-    parent_folder = MEMORY
-
+class Views(MeasuringTest):
     def setUp(self) -> None:
         super().setUp()
-        if re.search(r"lib[at]san", subprocess.run(["ldd", self.nesoid], capture_output=True, text=True).stdout):
-            self.skipTest("Sanitizers need more memory than these limits allow.")
         self.dns_port = free_port()
         self.node = self.new_node("--threads", 2, "--dns-port", self.dns_port)
         self.node.start(wrapper=["prlimit", f"--data={256 * MIB}:"])
@@ -41,7 +33,7 @@ class Views(TransferTest):
             self.fill(self.node, dict(resources[first:first + 500]))
 
     def used(self) -> int:
-        return int(re.findall(r"RssAnon:\s+(\d+)", Path(f"/proc/{self.node.pid}/status").read_text())[0]) * 1024
+        return memory_of(self.node, "RssAnon")
 
     def count_answers(self, name: str, kind: int = A) -> int:
         labels = b"".join(bytes([len(label)]) + label.encode() for label in f"{name}.nesoi.internal".split("."))
