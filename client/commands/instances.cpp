@@ -106,6 +106,7 @@ void InstanceTable::add(const ConfigValue &instance)
 void InstanceTable::print(const ConfigValue &counts)
 {
     std::vector<std::string> numbers;
+    numbers.reserve(counts.children.size());
     for (const ConfigValue &count : counts.children)
         numbers.push_back(count.text + ' ' + count.key);
     m_notes.push_back("Instances: " + listOf(numbers) + '.');

@@ -161,7 +161,8 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
     const std::optional<ConfigValue> refused = entryOf(host, host_attribute::refused, key);
     const std::optional<ConfigValue> late = entryOf(host, host_attribute::late, key);
     const auto lateState = late ? parseEnumName<LateState>(lateStateNames, late->text) : std::nullopt;
-    if (!used && !refused && !lateState && !(host.pathKind() == ResourceKind::Report && stopped))
+    const bool reportsStop = host.pathKind() == ResourceKind::Report && stopped;
+    if (!used && !refused && !lateState && !reportsStop)
         return std::nullopt;
 
     const auto scalar

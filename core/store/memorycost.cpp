@@ -55,7 +55,7 @@ qint64 costOfIndexes(ResourceKind kind, QByteArrayView body)
         return costOfHook;
     case Rollout:
     case Proposal:
-        return costOfParsedRecord;
+        return costOfParsedRecord + 2 * body.size(); // The leader has copies of the candidate.
     default:
         return 0;
     }
@@ -107,8 +107,11 @@ void MemoryCosts::count(const Record &record, qint64 sign)
 {
     const MemoryCost cost = MemoryCost::of(record);
     m_lasting += sign * cost.lasting;
-    if (cost.parsing > 0 && (m_parsing[cost.parsing] += sign) == 0)
-        m_parsing.erase(cost.parsing);
+    if (cost.parsing > 0) {
+        m_parsing[cost.parsing] += sign;
+        if (m_parsing[cost.parsing] == 0)
+            m_parsing.erase(cost.parsing);
+    }
     if (record.pathKind() == ResourceKind::Policy && !topLevelMember(record.body(), "floor").isNull())
         m_floors += sign;
     if (record.pathKind() == ResourceKind::Host && !topLevelMember(record.body(), "ttl").isNull())

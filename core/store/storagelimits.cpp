@@ -133,7 +133,7 @@ bool MemoryUse::isFull() const
 
 bool MemoryUse::isExhausted() const
 {
-    return double(used) >= maxMemoryForSmallWrites * double(limit);
+    return double(used) >= maxMemoryForRequests * double(limit);
 }
 
 QByteArray describeLargestAccounts(const Store &store)
@@ -200,7 +200,7 @@ bool StorageLimits::fitsMemory(QByteArrayView client, const StorageGrowth &growt
         return true;
     // A write that needs nothing more may be the way out, if the node has got more data than it would have accepted.
     if (growth.memory.lasting <= 0 && growth.memory.parsing == 0)
-        return !m_memory.isExhausted();
+        return double(m_memory.used) < maxMemoryForSmallWrites * double(m_memory.limit);
     // This much data is harmless even if it needs fifteen times its size.
     const qint64 little = m_memory.limit / 512;
     const qint64 excess = m_store.size().stored + added - m_memory.storedWithRoom.value_or(0);

@@ -55,7 +55,7 @@ struct MemoryUse {
     [[nodiscard]] double ratio() const;
     [[nodiscard]] bool isHigh() const; ///< Whether the operator should be warned.
     [[nodiscard]] bool isFull() const; ///< Whether the node begins to refuse new data.
-    [[nodiscard]] bool isExhausted() const; ///< Whether it really uses more than any write may leave it with.
+    [[nodiscard]] bool isExhausted() const; ///< Whether it has used up the room for requests, too.
     [[nodiscard]] qint64 expected() const; ///< What the node will use at rest, once it has built all indexes
 };
 

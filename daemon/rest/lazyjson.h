@@ -34,7 +34,7 @@ struct LazyJson {
 
     /// Returns a function that makes a value of each item in turn. make: may return nothing to leave one out.
     template <typename Item, typename Make>
-    [[nodiscard]] static Next each(std::vector<Item> items, Make make)
+    [[nodiscard]] static Next each(std::vector<Item> items, const Make &make)
     {
         return [all = std::make_shared<const std::vector<Item>>(std::move(items)), make, at = size_t(0)]() mutable {
             std::optional<LazyJson> value;

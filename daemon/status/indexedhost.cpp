@@ -24,9 +24,10 @@ IndexedHost::IndexedHost(const ResourcePath &path, std::span<HostGroup *const> g
     , m_pathSize(quint16(path.text().size()))
     , m_patchesOnlyJson(traits.patchesOnlyJson)
 {
-    void *end = std::uninitialized_copy(groups.begin(), groups.end(),
-                                        static_cast<HostGroup **>(static_cast<void *>(this + 1)));
-    std::ranges::copy(traits.patchNames, std::ranges::copy(path.text(), static_cast<char *>(end)).out);
+    HostGroup **end = std::uninitialized_copy(groups.begin(), groups.end(),
+                                              static_cast<HostGroup **>(static_cast<void *>(this + 1)));
+    std::ranges::copy(traits.patchNames,
+                      std::ranges::copy(path.text(), static_cast<char *>(static_cast<void *>(end))).out);
 }
 
 IndexedHost::Traits IndexedHost::traits() const

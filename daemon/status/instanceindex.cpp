@@ -223,8 +223,11 @@ void InstanceIndex::removeHost(const IndexedHost &host, const ResourcePath &serv
 void InstanceIndex::count(const IndexedHost::Traits &traits, HostGroup &group, qint64 change)
 {
     IndexedApplication &application = *group.m_application;
-    if (traits.startTimeout != 0 && (application.startTimeouts[traits.startTimeout] += change) == 0)
-        application.startTimeouts.erase(traits.startTimeout);
+    if (traits.startTimeout != 0) {
+        application.startTimeouts[traits.startTimeout] += change;
+        if (application.startTimeouts[traits.startTimeout] == 0)
+            application.startTimeouts.erase(traits.startTimeout);
+    }
     if (!traits.patchNames.empty() && group.m_presence == InstancePresence::Live)
         application.oldInstances += change;
 }

@@ -19,6 +19,7 @@
 #include <QJsonDocument>
 
 #include <mutex>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -284,8 +285,8 @@ QByteArray InstanceList::findAbsence(const ResourcePath &service) const
         return {};
     const qint64 now = m_node.liveness.now();
     const std::vector<RecordPointer> reports = m_node.store.liveRecords(ResourceKind::Health, service.text() + '/');
-    for (auto report = reports.rbegin(); report != reports.rend(); ++report) {
-        const std::optional<Instance> instance = m_instances.find((*report)->path().collection());
+    for (const RecordPointer &report : std::views::reverse(reports)) {
+        const std::optional<Instance> instance = m_instances.find(report->path().collection());
         if (!instance || !instance->report || instance->isAlive() || instance->isOutOfService || !mayList(*instance))
             continue;
         if (!hasExited(instance->state) || now <= instance->since + instance->startTimeout())
