@@ -142,9 +142,11 @@ void TestFairness::aListWaitsForRoom()
 {
     QFETCH(const bool, isLongPoll);
     QVERIFY(startWithList({u"--max-output-buffered"_s, u"4M"_s, u"--threads"_s, u"1"_s}));
-    const QByteArray poll = "Prefer: wait=300\r\nIf-None-Match: " + request("GET", "/app")->field("ETag") + "\r\n";
-    RawClient first = slowGet("/app?limit=100");
+    RawClient first = slowGet("/app");
     QTRY_VERIFY(first.hasInput());
+    QCOMPARE(statusOf(request("PUT", "/app/other", application("other", 1))), 201); // So the two share no list.
+    const QByteArray poll = "Prefer: wait=300\r\nIf-None-Match: "
+        + RawClient(m_node->port()).request("GET", "/app", {}, "If-None-Match: *\r\n")->field("ETag") + "\r\n";
     RawClient second = slowGet("/app", isLongPoll ? poll : QByteArray());
     second.send(RawClient::requestBytes("GET", "/livez"));
     if (isLongPoll) {
@@ -164,8 +166,9 @@ void TestFairness::aListWaitsForRoom()
 void TestFairness::aListWaitsForRoomNoLongerThanTheRequestTimeout()
 {
     QVERIFY(startWithList({u"--max-output-buffered"_s, u"4M"_s, u"--request-timeout"_s, u"3"_s}));
-    RawClient first = slowGet("/app?limit=100");
+    RawClient first = slowGet("/app");
     QTRY_VERIFY(first.hasInput());
+    QCOMPARE(statusOf(request("PUT", "/app/other", application("other", 1))), 201); // So the two share no list.
     RawClient second = slowGet("/app");
     for (int bytes = 0; !second.hasInput() && bytes < listBytes * 3 / 4; bytes += 10'000) { // It keeps its room.
         QVERIFY(first.readBytes(10'000));
