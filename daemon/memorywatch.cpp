@@ -105,6 +105,8 @@ MemoryUse MemoryWatch::measure()
     const ProcessStatus status(m_status);
     const qint64 used = status.bytes("RssAnon:"); // The kernel can drop the pages of files, so they do not count.
     qint64 limit = std::max({memoryLeftByUlimits(status), used, qint64(1)});
+    const qint64 heap = status.bytes("VmData:") - status.number("Threads:") * limitedStackBytes;
+    m_gaps = limit < m_usable ? std::max<qint64>(heap - used, 0) : 0;
     if (used <= m_usable) // Otherwise the kernel does not apply it to this process.
         limit = std::min(limit, m_usable);
     m_use.update(used, limit, m_store);
@@ -114,6 +116,13 @@ MemoryUse MemoryWatch::measure()
         warn();
     }
     return m_use;
+}
+
+MemoryUse MemoryWatch::measureForRequests()
+{
+    MemoryUse use = measure();
+    use.used += m_gaps / 2;
+    return use;
 }
 
 void MemoryWatch::warn() const

@@ -9,6 +9,7 @@
 #include <QDeadlineTimer>
 #include <QTimer>
 
+#include <atomic>
 #include <functional>
 #include <mutex>
 
@@ -32,6 +33,8 @@ public:
     /// Returns a result that is at most some milliseconds old, so each write can afford the call. Logs a warning from
     /// time to time while the use is high.
     [[nodiscard]] MemoryUse measure();
+    /// The same for large allocations. Under a ulimit, they fit only into some of the gaps that freed memory has left.
+    [[nodiscard]] MemoryUse measureForRequests();
 
 private:
     void readSlowValues();
@@ -41,6 +44,7 @@ private:
     const Descriptor m_status; ///< Stays open, because clients may use up all descriptors.
     std::function<qint64()> m_countOldVersions = [] { return 0; };
     QTimer m_slowValuesTimer;
+    std::atomic<qint64> m_gaps = 0; ///< Addresses that a ulimit counts, although they are neither stacks nor resident
 
     std::mutex m_mutex; ///< Guards what follows.
     qint64 m_usable = 0; ///< usableMemory()

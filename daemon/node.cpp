@@ -578,7 +578,7 @@ Result<quint16, QString> Node::start()
         return *error;
     if (const auto error = d->data.open(d->options, *keys))
         return *error;
-    d->port.budget.memory.limitBy([this] { return d->data.memory.measure(); });
+    d->port.budget.memory.limitBy([this] { return d->data.memory.measureForRequests(); });
     // The lock of the data file also guards the marker of the audit log.
     if (const auto error = d->port.audit ? d->port.audit->start(d->data.memory.measure().limit) : std::nullopt)
         return *error;

@@ -99,7 +99,7 @@ bool BudgetShare::hasMemoryForInput(qint64 size, bool isEssential)
         return total <= harmlessInputBytes || !m_budget.memory.isExhausted();
     if (!m_inputMemory)
         m_inputMemory = std::make_unique<MemoryReservation>(m_budget.memory);
-    return !m_inputMemory->growTo(size);
+    return !m_inputMemory->growTo(2 * size); // A buffer grows by doubling.
 }
 
 bool BudgetShare::reserveOutput(const Response &response, Claim claim)

@@ -90,7 +90,8 @@ void LargeRequests::add(const ApiCall &call, const Route &route)
             review(response);
     };
     const auto memory = std::make_shared<MemoryReservation>(call.node.memory);
-    const auto noRoom = memory->growTo(call.request.body.size());
+    if (const auto problem = memory->growTo(call.request.body.size())) // For the copy
+        return call.request.reply().then(std::identity())(Response::refusal(*problem));
     const auto copy = std::make_shared<const RequestCopy>(call.request);
     const auto task = [&node = call.node, &worker = call.worker, &route, copy, memory, resource = call.resource,
                        access = call.access, responded](std::optional<Problem> refusal) {
@@ -111,7 +112,7 @@ void LargeRequests::add(const ApiCall &call, const Route &route)
     // Readers may send checks and batches, so each of these routes has only one lane.
     const QByteArray own = laneOfResource(call, route);
     const QByteArray lane = own.isEmpty() ? QByteArray(route.pattern) : own;
-    if (const auto refusal = noRoom ? noRoom : m_queue.add(lane, call.request.body.size(), task))
+    if (const auto refusal = m_queue.add(lane, call.request.body.size(), task))
         task(refusal);
 }
 

@@ -50,7 +50,7 @@ qint64 costOfStoredResource(const ApiCall &call, const Route &route)
     const qint64 once = parsingCostAt(call.node.store, isOfApplication ? call.resource->subject() : *call.resource);
     const bool patches = route.handler == patchRecord || (route.handler == postCheck && hasPatchType(call.request));
     if (patches) // It has the document, and the file with its outline before and after the change.
-        return 3 * once;
+        return 4 * once;
     return isOfApplication ? once : 0;
 }
 

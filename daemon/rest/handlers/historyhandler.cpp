@@ -194,6 +194,9 @@ std::optional<Response> sendVersion(const NodeContext &node, const Reply &reply,
         if (!text.record || text.record->isTombstone())
             return Response::of(noSuchVersion(path));
         const Record &record = *text.record;
+        MemoryReservation memory(node.memory);
+        if (const auto problem = memory.waitFor(isOfFile ? MemoryCost::parsingOf(record.body()) : 0))
+            return Response::refusal(*problem);
         if (isOfFile)
             return fileResponse(record);
         return {.body = writableText(node.store, path, record.shownBody()), .entityTag = entityTag(record)};
