@@ -41,17 +41,12 @@ qint64 costOfRequestBody(const ApiCall &call, const Route &route)
 
 qint64 costOfStoredResource(const ApiCall &call, const Route &route)
 {
-    // evaluateRead() reserves for the first two, because a long poll makes its response later. The others parse no
-    // stored resource, or leave that to the SchemaChecker.
-    static constexpr std::array exempt{getResource, getConsul, putRecord, deleteRecord, postKeepAlive};
-    if (!call.resource || std::ranges::count(exempt, route.handler) > 0)
+    // The first three reserve by themselves, because they may parse it later. The others parse no stored resource, or
+    // leave that to the SchemaChecker.
+    static constexpr std::array exempt{getResource, getConsul, patchRecord, putRecord, deleteRecord, postKeepAlive};
+    if (!call.resource || std::ranges::count(exempt, route.handler) > 0 || !call.resource->text().startsWith("/app/"))
         return 0;
-    const bool isOfApplication = call.resource->text().startsWith("/app/");
-    const qint64 once = parsingCostAt(call.node.store, isOfApplication ? call.resource->subject() : *call.resource);
-    const bool patches = route.handler == patchRecord || (route.handler == postCheck && hasPatchType(call.request));
-    if (patches) // It has the document, and the file with its outline before and after the change.
-        return 4 * once;
-    return isOfApplication ? once : 0;
+    return parsingCostAt(call.node.store, call.resource->subject());
 }
 
 } // namespace

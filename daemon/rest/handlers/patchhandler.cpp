@@ -25,6 +25,18 @@ QByteArray bareContentType(const Request &request)
     return request.field("Content-Type").value_or(QByteArray()).split(';').constFirst().trimmed().toLower();
 }
 
+/// It reserves by itself, because the Writer calls it again if the resource has changed meanwhile.
+Result<Document, Problem> patchWithinMemory(const Record &base, QByteArrayView patch, const DocumentLimits &limits)
+{
+    // It has the document, and the file with its outline before and after the change. TOML's parser needs most.
+    const qint64 parses = base.body().contains(R"("format": "toml")") ? 8 : 4;
+    std::optional<Result<Document, Problem>> document;
+    const auto apply = [&] { document.emplace(patchDocument(base.path(), base.body(), patch, limits)); };
+    if (auto problem = limits.memory->runWith(parses * MemoryCost::parsingOf(base.body()), apply))
+        return *std::move(problem);
+    return *std::move(document);
+}
+
 /// Returns how the request's patch makes a document. Its base is still null.
 Result<WriteRequest::Derivation, Problem> parsePatchRequest(const ApiCall &call)
 {
@@ -53,7 +65,7 @@ Result<WriteRequest::Derivation, Problem> parsePatchRequest(const ApiCall &call)
                     + " is a file, which this release of nesoi cannot change: upgrade nesoi, or use `nesoi edit "
                     + path.text() + "`.",
                 "/config"};
-        return patchDocument(path, base->body(), patch, limits);
+        return patchWithinMemory(*base, patch, limits);
     };
     return WriteRequest::Derivation{{}, derive};
 }
