@@ -3,6 +3,7 @@
 
 #include "base/pins.h"
 
+#include "common/files/formats/configfile.h"
 #include "common/text/webencoding.h"
 
 #include <map>

@@ -5,6 +5,7 @@
 #include "base/output.h"
 #include "commands/common/update.h"
 #include "commands/tokendocument.h"
+#include "common/files/formats/configfile.h"
 #include "common/values/secretreferences.h"
 #include "net/clustertime.h"
 #include "net/refusal.h"

@@ -4,6 +4,7 @@
 #include "secrets/pins.h"
 
 #include "common/files/editing/secretvalues.h"
+#include "common/files/formats/configfile.h"
 #include "common/files/formats/format.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/proposal.h"

@@ -4,6 +4,7 @@
 #include "pages/tokens/tokenpresetfields.h"
 
 #include "client/catalog/catalog.h"
+#include "common/files/formats/configfile.h"
 #include "common/files/formats/format.h"
 #include "common/values/jsonsyntax.h"
 #include "common/values/secretreferences.h"

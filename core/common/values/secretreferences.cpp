@@ -19,14 +19,6 @@ void addReferenceKeys(const ConfigValue &value, SecretNames &keys)
         addReferenceKeys(child, keys);
 }
 
-SecretNames secretsOfKeys(const SecretNames &keys)
-{
-    SecretNames names;
-    for (const std::string &key : keys)
-        names.insert(secretOfKey(key));
-    return names;
-}
-
 } // namespace
 
 bool isSecretVersionId(std::string_view text)
@@ -44,6 +36,14 @@ bool isReferenceKey(std::string_view text)
 std::string secretOfKey(std::string_view key)
 {
     return std::string(key.substr(0, key.find('|')));
+}
+
+SecretNames secretsOfKeys(const SecretNames &keys)
+{
+    SecretNames names;
+    for (const std::string &key : keys)
+        names.insert(secretOfKey(key));
+    return names;
 }
 
 std::string_view encodingOfKey(std::string_view key)
@@ -72,21 +72,9 @@ SecretNames referenceKeysIn(const ConfigValue &value)
     return keys;
 }
 
-SecretNames referenceKeysOf(const ConfigValue &document)
-{
-    SecretNames keys = referenceKeysIn(document.at("config"));
-    addReferenceKeys(document.at("for"), keys);
-    return keys;
-}
-
 SecretNames secretsReferredIn(const ConfigValue &value)
 {
     return secretsOfKeys(referenceKeysIn(value));
-}
-
-SecretNames secretsReferredBy(const ConfigValue &document)
-{
-    return secretsOfKeys(referenceKeysOf(document));
 }
 
 SecretPins secretPinsOf(const ConfigValue &document)

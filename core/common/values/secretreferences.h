@@ -39,6 +39,7 @@ using SecretPins = std::map<std::string, std::string, std::less<>>; ///< The ids
 /// Returns whether a text is a name, which `|` and a known encoding may follow.
 [[nodiscard]] bool isReferenceKey(std::string_view text);
 [[nodiscard]] std::string secretOfKey(std::string_view key);
+[[nodiscard]] SecretNames secretsOfKeys(const SecretNames &keys);
 [[nodiscard]] std::string_view encodingOfKey(std::string_view key); ///< Empty if it has none.
 
 [[nodiscard]] std::vector<SecretReference> findSecretReferences(std::string_view text);
@@ -46,14 +47,8 @@ using SecretPins = std::map<std::string, std::string, std::less<>>; ///< The ids
 /// Returns the SecretReference::key of each reference in the strings of a value. The keys of objects do not count.
 [[nodiscard]] SecretNames referenceKeysIn(const ConfigValue &value);
 
-/// Does the same for `config` and `for` in the document of an application.
-[[nodiscard]] SecretNames referenceKeysOf(const ConfigValue &document);
-
 /// Returns the names that the strings in a value refer to.
 [[nodiscard]] SecretNames secretsReferredIn(const ConfigValue &value);
-
-/// Returns the names that `config` and `for` in the document of an application refer to.
-[[nodiscard]] SecretNames secretsReferredBy(const ConfigValue &document);
 
 /// Returns the valid pins in the document of an application. A reference without a pin is ordinary text.
 [[nodiscard]] SecretPins secretPinsOf(const ConfigValue &document);

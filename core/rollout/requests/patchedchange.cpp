@@ -4,6 +4,7 @@
 #include "rollout/requests/patchedchange.h"
 
 #include "common/files/editing/editing.h"
+#include "common/files/formats/configfile.h"
 #include "common/text/names.h"
 
 #include <algorithm>

@@ -3,6 +3,7 @@
 
 #include "rest/writes/pinning.h"
 
+#include "common/files/formats/configfile.h"
 #include "common/files/formats/format.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"

@@ -4,6 +4,7 @@
 #include "rest/writes/secretwarnings.h"
 
 #include "common/files/editing/secretvalues.h"
+#include "common/files/formats/configfile.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/access/tokenindex.h"
 #include "rest/writes/pinning.h"

@@ -4,6 +4,7 @@
 #include "common/files/editing/secretvalues.h"
 
 #include "common/files/editing/editing.h"
+#include "common/files/formats/folder.h"
 #include "common/files/formats/readers.h"
 #include "common/text/encoding.h"
 #include "common/text/webencoding.h"
@@ -213,6 +214,46 @@ struct MisreadSecrets {
     }
 };
 
+bool mayHaveReferences(const ConfigFile &file)
+{
+    return file.text.find(secretReferenceStart) != std::string::npos;
+}
+
+Result<ConfigFile, SecretRefusal> writeSecretsIntoFolder(const ConfigFile &folder, const SecretValues &secrets)
+{
+    auto files = filesOfFolder(folder);
+    if (!files)
+        return SecretRefusal{files.error().detail};
+    std::size_t bytes = 0;
+    for (auto &[path, file] : *files) {
+        if (!mayHaveReferences(file))
+            continue;
+        auto written = withSecretValues(file, secrets);
+        if (!written)
+            return SecretRefusal{path + ": " + written.error().detail};
+        file = *std::move(written);
+        bytes += file.text.size();
+        if (bytes > maxFileDocumentBytes)
+            return SecretRefusal{"The files with secrets would take more than 16 MiB. Use fewer references."};
+    }
+    return folderOfFiles(*files);
+}
+
+std::vector<std::string> warnOfSecretsInFolder(const ConfigFile &folder, const SecretValues &secrets)
+{
+    std::vector<std::string> warnings;
+    const auto files = filesOfFolder(folder);
+    if (!files)
+        return warnings;
+    for (const auto &[path, file] : *files) {
+        if (!mayHaveReferences(file) || warnings.size() >= MisreadSecrets::maxWarnings)
+            continue;
+        for (std::string &warning : warnOfMisreadSecrets(file, secrets))
+            warnings.push_back(std::move(warning.insert(0, path + ": ")));
+    }
+    return warnings;
+}
+
 } // namespace
 
 Result<SecretValues, SecretRefusal> withEncodedValues(SecretValues secrets, const SecretNames &marks)
@@ -253,10 +294,10 @@ Result<ConfigValue, SecretRefusal> withSecretValues(ConfigValue config, const Se
 
 Result<ConfigFile, SecretRefusal> withSecretValues(const ConfigFile &file, const SecretValues &secrets)
 {
-    if (const auto binary = secrets.find(binaryReferenceOf(file)); binary != secrets.end()) {
-        DecodedText decoded = decodeText(decodeBase64(binary->second).value_or(""));
-        return ConfigFile{ConfigFormat::Text, decoded.encoding, std::move(decoded.text)};
-    }
+    if (file.format == ConfigFormat::Folder)
+        return writeSecretsIntoFolder(file, secrets);
+    if (const auto binary = secrets.find(binaryReferenceOf(file)); binary != secrets.end())
+        return fileOfBytes(decodeBase64(binary->second).value_or(""), ConfigFormat::Text);
     auto written = writeSecretValues(file, secrets);
     if (written)
         return std::move(written->file);
@@ -270,6 +311,8 @@ Result<ConfigFile, SecretRefusal> withSecretValues(const ConfigFile &file, const
 
 std::vector<std::string> warnOfMisreadSecrets(const ConfigFile &file, const SecretValues &secrets)
 {
+    if (file.format == ConfigFormat::Folder)
+        return warnOfSecretsInFolder(file, secrets);
     if (file.format != ConfigFormat::Env && file.format != ConfigFormat::Ini)
         return {};
     const auto stored = parseConfig(file.format, file.text);

@@ -36,6 +36,7 @@ struct SecretRefusal {
 [[nodiscard]] Result<ConfigValue, SecretRefusal> withSecretValues(ConfigValue config, const SecretValues &secrets);
 
 /// Writes the values into a file, with the quotes and escapes that their places need. A text gets them as they are.
+/// In a folder, each file gets them in its own way.
 ///
 /// The result is parsed again. It is refused if it has other values, or if the usual readers of the format would not
 /// agree on them.
@@ -46,6 +47,7 @@ struct SecretRefusal {
 [[nodiscard]] std::vector<std::string> warnOfMisreadSecrets(const ConfigFile &file, const SecretValues &secrets);
 
 /// Returns why not even the simplest value could replace the references to these secrets, or an empty text.
+/// file: no folder.
 [[nodiscard]] std::string_view whyReferencesAreUnusable(const ConfigFile &file, const SecretNames &names);
 
 } // namespace nesoi

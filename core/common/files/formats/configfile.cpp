@@ -3,6 +3,8 @@
 
 #include "common/files/formats/configfile.h"
 
+#include "common/files/formats/folder.h"
+
 #include <array>
 #include <charconv>
 
@@ -49,6 +51,8 @@ ConfigValue ConfigFile::toMember(const ConfigValue &config) const
 
 ConfigValue ConfigFile::toMemberForJson(std::string_view config) const
 {
+    if (format == ConfigFormat::Folder)
+        return folderMark();
     ConfigValue member{Type::Object};
     member.set("checksum", ConfigValue::string(checksumOf(*this, config)));
     member.set("encoding", ConfigValue::string(std::string(encodingName(encoding))));
@@ -62,7 +66,7 @@ Result<ConfigFile, ConfigFile::MemberError> ConfigFile::fromMember(const ConfigV
 {
     const ConfigValue *formatMember = member.find("format");
     const auto format = formatMember ? parseFormat(formatMember->text) : std::nullopt;
-    if (!format)
+    if (!format || format == ConfigFormat::Folder)
         return MemberError{"`format` of `config_file` must be " + formatNames() + '.'};
     const ConfigValue *text = member.find("text");
     if (!text || text->type != Type::String)
@@ -92,6 +96,9 @@ std::optional<EffectiveFile> effectiveFile(const ConfigValue &document)
     const ConfigValue *config = document.find("config");
     if (!config)
         return std::nullopt;
+    if (isFolder(document))
+        return EffectiveFile{
+            {.format = ConfigFormat::Folder, .text = printIndented(*config)}, Source::File, ConfigFormat::Folder};
     const ConfigValue *member = document.find("config_file");
     if (!member || !hasFileMarker(*member))
         return EffectiveFile{{.text = printIndented(*config)}, Source::Config};
@@ -109,6 +116,35 @@ bool contradictsConfig(const EffectiveFile &effective, const ConfigValue &docume
 {
     return effective.source == EffectiveFile::Source::File
         && !agreesWith(effective.file, nullptr, document.at("config"));
+}
+
+SecretNames referenceKeysIn(const ConfigValue &value, ConfigFormat format)
+{
+    if (format != ConfigFormat::Folder)
+        return referenceKeysIn(value);
+    SecretNames keys;
+    for (const ConfigValue &entry : value.children) {
+        if (!referenceKeysIn(entry).empty()) // Most files need no parsing.
+            keys.merge(referenceKeysIn(withParsedFiles({.type = Type::Object, .children = {entry}})));
+    }
+    return keys;
+}
+
+SecretNames referenceKeysOf(const ConfigValue &document)
+{
+    const ConfigFormat format = isFolder(document) ? ConfigFormat::Folder : ConfigFormat::Json;
+    SecretNames keys = referenceKeysIn(document.at("config"), format);
+    const ConfigValue &patches = document.at("for");
+    if (patches.children.empty())
+        keys.merge(referenceKeysIn(patches));
+    for (const ConfigValue &patch : patches.children)
+        keys.merge(referenceKeysIn(patch, format));
+    return keys;
+}
+
+SecretNames secretsReferredBy(const ConfigValue &document)
+{
+    return secretsOfKeys(referenceKeysOf(document));
 }
 
 } // namespace nesoi

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 namespace nesoi
 {
@@ -35,7 +36,7 @@ ParsedConfig parseTextFile(std::string_view text, const ParseLimits &, SourceEnt
 }
 
 /// In the order of ConfigFormat.
-constexpr std::array<FormatRow, 7> formatRows{{
+constexpr std::array<FormatRow, 8> formatRows{{
     {"json", {".json", ".jsonc"}, "application/json", "jsonc", parseJsonFile},
     {"yaml", {".yaml", ".yml"}, "application/yaml", "yml", parseYamlFile},
     {"toml", {".toml"}, "application/toml", "", parseTomlFile},
@@ -43,6 +44,7 @@ constexpr std::array<FormatRow, 7> formatRows{{
     {"env", {".env"}, "text/x-env", "dotenv", parseEnvFile},
     {"ini", {".ini"}, "text/x-ini", "", parseIniFile},
     {"text", {".txt"}, "text/plain", "", parseTextFile},
+    {"folder", {".json"}, "application/json", "", parseJsonFile},
 }};
 
 const FormatRow &rowOf(ConfigFormat format)
@@ -108,9 +110,9 @@ std::optional<ConfigFormat> parseFormat(std::string_view name)
 std::string formatNames()
 {
     std::string names;
-    for (const FormatRow &row : formatRows)
-        names.append(names.empty() ? "" : &row == &formatRows.back() ? " or " : ", ").append(row.name);
-    return names;
+    for (const FormatRow &row : std::span(formatRows).first(size_t(ConfigFormat::Text)))
+        names.append(names.empty() ? "" : ", ").append(row.name);
+    return names + " or text";
 }
 
 ConfigFormat formatOfFileName(std::string_view path)
@@ -132,7 +134,7 @@ std::optional<ConfigFormat> formatOfMediaType(std::string_view contentType)
     subtype.erase(0, subtype.find_last_of("/+") + 1);
     if (subtype.starts_with("x-"))
         subtype.erase(0, 2);
-    if (subtype.empty())
+    if (subtype.empty() || subtype == formatName(ConfigFormat::Folder))
         return std::nullopt;
     return findFormat([&](const FormatRow &row) { return row.name == subtype || row.otherSubtype == subtype; });
 }

@@ -15,13 +15,13 @@
 namespace nesoi
 {
 
-/// The syntax of a configuration file.
-enum class ConfigFormat : std::uint8_t { Json, Yaml, Toml, Properties, Env, Ini, Text };
+/// The syntax of a configuration file. Folder is the JSON that stands for several files (folder.h).
+enum class ConfigFormat : std::uint8_t { Json, Yaml, Toml, Properties, Env, Ini, Text, Folder };
 
 /// Returns the name that the API uses, such as "yaml".
 [[nodiscard]] std::string_view formatName(ConfigFormat format);
 [[nodiscard]] std::optional<ConfigFormat> parseFormat(std::string_view name);
-/// Returns all names for a message: "json, yaml, … or text".
+/// Returns the names that a single file can have, for a message: "json, yaml, … or text".
 [[nodiscard]] std::string formatNames();
 
 /// Returns whether all values of a format are strings, although it has keys.

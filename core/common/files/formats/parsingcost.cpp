@@ -75,7 +75,7 @@ std::int64_t parsingCostOfFile(ConfigFormat format, std::string_view text, const
     const std::int64_t ofText = copiesOfText * std::ssize(text);
     if (format == ConfigFormat::Text)
         return ofText;
-    if (format == ConfigFormat::Json)
+    if (format == ConfigFormat::Json || format == ConfigFormat::Folder)
         return parsingCostOfJson(std::ssize(text), countAnyOf(text, ",[{"));
     if (hasOnlyStringValues(format))
         return ofText + bytesPerFileValue * countAnyOf(text, "\n\r");

@@ -5,6 +5,7 @@
 
 #include "common/files/editing/editing.h"
 #include "common/files/editing/spelling.h"
+#include "common/files/formats/folder.h"
 #include "common/files/patches/patches.h"
 #include "common/files/patches/writtenvalues.h"
 #include "common/text/names.h"
@@ -69,6 +70,18 @@ std::optional<std::string> writePatches(InstanceConfig &config, const InstancePa
     return std::nullopt;
 }
 
+std::optional<std::string> patchFolder(InstanceConfig &config, const InstancePatches &patches)
+{
+    for (const ConfigValue &patch : patches)
+        applyMergePatch(config.values, patch);
+    const auto files = filesOfFolder(config.values);
+    if (!files)
+        return (patches.empty() ? "" : "The patches cannot be applied. ") + files.error().detail;
+    config.values = entriesOfFiles(*files);
+    config.file.text = printIndented(config.values);
+    return std::nullopt;
+}
+
 } // namespace
 
 InstancePatches findPatches(const ConfigValue &document, const std::vector<std::string> &names)
@@ -98,7 +111,8 @@ InstanceConfig InstanceConfig::ofFile(const ConfigFile &file)
 std::optional<std::string> InstanceConfig::applyPatches(const InstancePatches &patches)
 {
     if (file.format != ConfigFormat::Json) {
-        if (auto cause = writePatches(*this, patches))
+        if (auto cause
+            = file.format == ConfigFormat::Folder ? patchFolder(*this, patches) : writePatches(*this, patches))
             return cause;
     } else if (!patches.empty()) {
         const std::string before = printCompact(values);
@@ -107,7 +121,7 @@ std::optional<std::string> InstanceConfig::applyPatches(const InstancePatches &p
         if (printCompact(values) != before)
             file = {.text = printIndented(values)};
     }
-    SecretNames referred = pins.empty() ? SecretNames() : referenceKeysIn(values);
+    SecretNames referred = pins.empty() ? SecretNames() : referenceKeysIn(values, file.format);
     std::erase_if(marks, [&referred](const std::string &mark) { return !referred.contains(mark); });
     for (const std::string &mark : marks)
         referred.insert(secretOfKey(mark));

@@ -31,8 +31,9 @@ struct InstanceConfig {
     [[nodiscard]] static InstanceConfig ofFile(const ConfigFile &file); ///< Without pins.
 
     /// Makes this what an instance with these patches gets. JSON is printed again if they change a value, and other
-    /// files are edited. Only the pins and marks remain that the values refer to. If a patch cannot be written, this
-    /// returns sentences that quote no value, and no program may get the result.
+    /// files are edited. The paths of a folder are checked, even without a patch. Only the pins and marks remain that
+    /// the values refer to. If a patch cannot be written, this returns sentences that quote no value, and no program
+    /// may get the result.
     [[nodiscard]] std::optional<std::string> applyPatches(const InstancePatches &patches);
     bool operator==(const InstanceConfig &other) const;
 };
