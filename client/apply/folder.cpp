@@ -3,10 +3,10 @@
 
 #include "apply/folder.h"
 #include "apply/patchfile.h"
-#include "apply/workingtree.h"
 #include "base/differences.h"
 #include "base/output.h"
 #include "base/progress.h"
+#include "base/workingtree.h"
 #include "common/files/editing/editing.h"
 #include "common/text/encoding.h"
 #include "common/text/names.h"

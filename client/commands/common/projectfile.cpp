@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "commands/common/projectfile.h"
-#include "apply/workingtree.h"
 #include "base/output.h"
+#include "base/workingtree.h"
 #include "commands/common/commandline.h"
 #include "commands/common/options.h"
 #include "common/api/rollouts/stepsizes.h"

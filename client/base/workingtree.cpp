@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "apply/workingtree.h"
+#include "base/workingtree.h"
 
 #include <algorithm>
 #include <system_error>
