@@ -23,7 +23,7 @@ namespace nesoi
 ///  3. Keeps the floors of services. Knows health reports, acknowledgements and sites.
 ///  4. Knows the states of instances in health reports, and declared voters.
 ///  5. Counts only the `services` of a policy in rollouts and reverts. Orders turns by TurnOrder::LongestWait.
-///     Passes on the calls of other members (Detours).
+///     Passes on the calls of other members (Detours). Checks folders.
 constexpr int currentLevel = 5;
 constexpr int keepAliveLevel = 2;
 constexpr int identityLevel = 2;
@@ -33,6 +33,7 @@ constexpr int instanceStateLevel = 4;
 constexpr int votersLevel = 4;
 constexpr int turnOrderLevel = 5;
 constexpr int detourLevel = 5;
+constexpr int folderLevel = 5;
 
 /// How much of the cluster's data a node has.
 enum class DataState : quint8 {

@@ -8,6 +8,7 @@
 #include "common/files/patches/patches.h"
 #include "common/values/jsonsyntax.h"
 #include "common/values/secretreferences.h"
+#include "resource/folderchecks.h"
 
 #include <algorithm>
 #include <utility>
@@ -30,34 +31,21 @@ std::optional<ConfigValue> markedFile(const CanonicalObject &object)
     return value && hasFileMarker(*value) ? std::optional(*std::move(value)) : std::nullopt;
 }
 
+bool hasFolderMark(const CanonicalObject &object)
+{
+    const JsonMember *member = object.find("config_file");
+    if (!member || !member->text.contains("\n    \"nesoi_folder\": "))
+        return false;
+    ConfigValue document{ConfigValue::Type::Object};
+    document.set("config_file", parseJsonOrNull(asStd(member->text)));
+    return isFolder(document);
+}
+
 Problem documentTooLarge()
 {
     return {413, "body-too-large",
             "With its file and its indented values, an application may have at most 16 MiB: split the file, or store "
             "it with format=text."};
-}
-
-Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &limits)
-{
-    if (file.text.size() > maxFileDocumentBytes)
-        return documentTooLarge();
-    const ParseLimits parseLimits = fileParseLimits(limits);
-    Result<ParsedSource, SyntaxError> source = SyntaxError();
-    const auto parse = [&] { source = parseForWarnings(file, parseLimits); };
-    if (!limits.memory)
-        parse();
-    else if (auto problem = limits.memory->runWith(parsingCostOfFile(file.format, file.text, parseLimits), parse))
-        return *std::move(problem);
-    if (source)
-        return ParsedFile{std::move(file), *std::move(source)};
-    // Compat(0.3.0): The console matches ". Or name another format:".
-    const std::string hint
-        = "Or name another format: " + std::string(formatNames()) + ". format=text stores any file without parsing it.";
-    const std::string place = std::string(formatName(file.format)) + " file at " + source.error().message();
-    return Problem{.status = 400,
-                   .type = "bad-syntax",
-                   .detail = toByteArray("Correct the " + place + ". " + hint),
-                   .facts = {.hint = hint}};
 }
 
 /// Lets the spelling follow the values of `for`, so that it keeps no value that a client has replaced or removed.
@@ -82,15 +70,19 @@ Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObjec
 {
     JsonMember file = members.file;
     const JsonMember *patches = appliesPatches ? object.find("for") : nullptr;
-    if (members.format != ConfigFormat::Json && patches && patches->type == JsonMember::Type::Object
-        && patches->text != "{}") {
+    if (members.format == ConfigFormat::Folder && patches) {
+        if (auto problem
+            = tryFolderPatches(parseJsonOrNull(asStd(patches->text)), parseJsonOrNull(asStd(members.config.text))))
+            return *std::move(problem);
+    } else if (members.format != ConfigFormat::Json && patches && patches->type == JsonMember::Type::Object
+               && patches->text != "{}") {
         if (members.format == ConfigFormat::Text)
             return Problem{400, "for-needs-json",
                            "`for` has patches, which cannot change a file of the format text: remove `for` from the "
                            "application, or use a format with keys."};
         file.text.insert(file.text.indexOf("\n    \"text\": "), patchedLine);
     }
-    updateSpelling(object, members.format);
+    updateSpelling(object, members.format == ConfigFormat::Folder ? ConfigFormat::Json : members.format);
     object.set(members.config);
     object.set(std::move(file));
     Document document = printDocument(path, std::move(object));
@@ -125,6 +117,19 @@ Result<FileMembers, Problem> parseMarkedFile(const ConfigValue &member, const Js
                        "leave out `config`, or use `nesoi edit`. To discard the file, leave out `config_file`.",
                        "/config"};
     return makeFileMembers(*std::move(parsed), limits);
+}
+
+Result<Document, Problem> parseFolderDocument(const ResourcePath &path, CanonicalObject &&object,
+                                              const DocumentLimits &limits)
+{
+    const auto valueOf = [&object](const char *key) {
+        const JsonMember *member = object.find(key);
+        return member ? parseJsonOrNull(asStd(member->text)) : ConfigValue();
+    };
+    auto members = makeFolderMembers(valueOf("config"), limits);
+    if (auto problem = members ? parseFolderPatches(valueOf("for"), limits, *members) : members.error())
+        return *std::move(problem);
+    return printWithFile(path, std::move(object), *members);
 }
 
 /// Returns the size of a document as compact JSON, without what Nesoi adds, and without a file and its values.
@@ -202,7 +207,7 @@ Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayV
                                            const DocumentContext &)
 {
     const bool isLarge = body.size() > limits.maxJsonBytes;
-    const bool isLargeJson = isLarge && !body.contains("nesoi_file");
+    const bool isLargeJson = isLarge && !mayHaveFileMark(body);
     constexpr qint64 roomForUpdatedAt = 64;
     if (isLargeJson && qint64(compactJsonSize(asStd(body))) - roomForUpdatedAt > limits.maxJsonBytes)
         return jsonTooLarge(limits); // Without the time and memory for parsing it.
@@ -210,11 +215,14 @@ Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayV
     if (!object)
         return isLargeJson ? jsonTooLarge(limits) : suggestFileRoute(object.error(), path);
     const auto file = markedFile(*object);
-    if (isLarge && countedSize(*object, file.has_value()) > limits.maxJsonBytes)
+    const bool hasFolder = hasFolderMark(*object);
+    if (isLarge && countedSize(*object, file || hasFolder) > limits.maxJsonBytes)
         return jsonTooLarge(limits);
     const JsonMember *config = object->find("config");
     if (auto problem = checkName(*object, path))
         return config ? *problem : suggestFileRoute(*problem, path);
+    if (hasFolder)
+        return parseFolderDocument(path, *std::move(object), limits);
     if (config && (!file || limits.acceptsMismatch))
         return printDocument(path, *std::move(object));
     if (!file)
@@ -225,10 +233,38 @@ Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayV
     return printWithFile(path, *std::move(object), *members);
 }
 
+bool mayHaveFileMark(QByteArrayView json)
+{
+    return json.contains("nesoi_file") || json.contains("nesoi_folder");
+}
+
 ParseLimits fileParseLimits(const DocumentLimits &limits)
 {
     return {.maxDepth = size_t(limits.maxDepth - 1), // The document is one level.
             .maxAliasBytes = std::min(size_t(limits.maxFileBytes), maxFileDocumentBytes)};
+}
+
+Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &limits)
+{
+    if (file.text.size() > maxFileDocumentBytes)
+        return documentTooLarge();
+    const ParseLimits parseLimits = fileParseLimits(limits);
+    Result<ParsedSource, SyntaxError> source = SyntaxError();
+    const auto parse = [&] { source = parseForWarnings(file, parseLimits); };
+    if (!limits.memory)
+        parse();
+    else if (auto problem = limits.memory->runWith(parsingCostOfFile(file.format, file.text, parseLimits), parse))
+        return *std::move(problem);
+    if (source)
+        return ParsedFile{std::move(file), *std::move(source)};
+    // Compat(0.3.0): The console matches ". Or name another format:".
+    const std::string hint
+        = "Or name another format: " + std::string(formatNames()) + ". format=text stores any file without parsing it.";
+    const std::string place = std::string(formatName(file.format)) + " file at " + source.error().message();
+    return Problem{.status = 400,
+                   .type = "bad-syntax",
+                   .detail = toByteArray("Correct the " + place + ". " + hint),
+                   .facts = {.hint = hint}};
 }
 
 std::optional<Problem> checkFileSize(const ConfigFile &file, const DocumentLimits &limits, const char *pointer)
@@ -267,10 +303,11 @@ Result<FileMembers, Problem> makeFileMembers(ParsedFile &&parsed, const Document
 
 Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayView bytes, const DocumentLimits &limits)
 {
-    DecodedText decoded = decodeText(asStd(bytes));
-    auto parsed = parseFile({format, decoded.encoding, std::move(decoded.text)}, limits);
+    auto parsed = parseFile(fileOfBytes(asStd(bytes), format), limits);
     if (!parsed)
         return parsed.error();
+    if (format == ConfigFormat::Folder)
+        return makeFolderMembers(parsed->source.values, limits);
     return makeFileMembers(*std::move(parsed), limits);
 }
 
@@ -281,7 +318,7 @@ Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArray
     auto object = parseCanonicalObject(others, maxStoredDepth, KeyOrder::Kept);
     if (!object)
         return object.error();
-    if (object->find("config_file") && !markedFile(*object))
+    if (object->find("config_file") && !markedFile(*object) && !hasFolderMark(*object))
         return Problem{409, "conflict",
                        path.text()
                            + " has its own field named `config_file`, and Nesoi needs this name to store a file: "
@@ -321,6 +358,8 @@ ApiWarnings takeWarnings(Document &application, QByteArrayView schemaText)
     const std::shared_ptr<const ParsedFile> parsed = std::exchange(application.parsedFile, nullptr);
     if (!parsed)
         return {};
+    if (parsed->warnings)
+        return *parsed->warnings;
     std::vector<ConfigValue> schemas;
     if (auto schema = parseConfig(ConfigFormat::Json, asStd(schemaText)))
         schemas.push_back(*std::move(schema));

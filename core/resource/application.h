@@ -17,11 +17,13 @@ namespace nesoi
 {
 
 /// Checks `config`, any JSON, or a `config_file`, or both if they agree. `config` gets the values of the file.
+/// With the mark of a folder, `config` must have its entries.
 KindTraits::Parse parseApplication;
 
 struct ParsedFile {
-    ConfigFile file;
-    ParsedSource source; ///< May be that of parseForWarnings(), which is not enough for editing.
+    ConfigFile file{};
+    ParsedSource source{}; ///< May be that of parseForWarnings(), which is not enough for editing.
+    std::optional<ApiWarnings> warnings{}; ///< A folder keeps only these of its files.
 };
 
 /// The members `config` and `config_file` of a file that was parsed and checked.
@@ -32,14 +34,18 @@ struct FileMembers {
     std::shared_ptr<const ParsedFile> parsed{}; ///< Becomes Document::parsedFile. It is large, so keep it briefly.
 };
 
+/// Returns whether any JSON may have the mark of a file or a folder. It parses nothing.
+[[nodiscard]] bool mayHaveFileMark(QByteArrayView json);
+
 [[nodiscard]] ParseLimits fileParseLimits(const DocumentLimits &limits);
+[[nodiscard]] Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &limits);
 /// Refuses a file that is larger than a request may be. pointer: as in Problem.
 [[nodiscard]] std::optional<Problem> checkFileSize(const ConfigFile &file, const DocumentLimits &limits,
                                                    const char *pointer);
 /// Returns the members of a file that was parsed with fileParseLimits().
 [[nodiscard]] Result<FileMembers, Problem> makeFileMembers(ParsedFile &&parsed, const DocumentLimits &limits);
 
-/// Parses the bytes of a file.
+/// Parses the bytes of a file, or the JSON of a folder.
 [[nodiscard]] Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayView bytes,
                                                             const DocumentLimits &limits);
 

@@ -509,6 +509,17 @@ QByteArrayView topLevelMember(QByteArrayView canonicalText, QByteArrayView key)
     return {};
 }
 
+QByteArrayView nestedValueIn(QByteArrayView text, QByteArrayView key)
+{
+    const QByteArrayView opening = topLevelMember(text, key);
+    if (opening != "{" && opening != "[")
+        return {};
+    const QByteArrayView closing(opening == "{" ? "\n  }" : "\n  ]");
+    const QByteArrayView rest = text.sliced(opening.data() - text.data());
+    const qsizetype end = rest.indexOf(closing);
+    return end < 0 ? QByteArrayView() : rest.first(end + closing.size());
+}
+
 void appendIndented(QByteArray &out, QByteArrayView canonicalText, QByteArrayView indentation)
 {
     QByteArrayView rest = canonicalText.isEmpty() ? canonicalText : canonicalText.chopped(1);

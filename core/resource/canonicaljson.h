@@ -86,6 +86,8 @@ parseCanonicalObject(QByteArrayView json, int maxDepth, KeyOrder order = KeyOrde
 /// Returns the value of a scalar top-level member in a canonical text, without parsing all of it; null if there is
 /// none. Of an array or object it returns the first line. key: plain ASCII that needs no escaping.
 [[nodiscard]] QByteArrayView topLevelMember(QByteArrayView canonicalText, QByteArrayView key);
+/// Likewise, returns the text of a top-level array or object, or an empty text if it has no elements.
+[[nodiscard]] QByteArrayView nestedValueIn(QByteArrayView text, QByteArrayView key);
 
 /// Appends a canonical text as a value inside another one: indented, and without its last line break.
 void appendIndented(QByteArray &out, QByteArrayView canonicalText, QByteArrayView indentation = "  ");

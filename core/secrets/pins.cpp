@@ -6,6 +6,8 @@
 #include "common/files/editing/secretvalues.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/formats/format.h"
+#include "common/files/patches/instanceconfig.h"
+#include "resource/folderchecks.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/proposal.h"
 #include "rollout/records/recordmembers.h"
@@ -126,34 +128,80 @@ private:
     std::optional<SecretNames> m_inBase;
 };
 
-/// Refuses a file in which a program would get a reference, or which no instance could deliver. The values do not show
-/// a reference in a key that occurs again, so this reads the text. referred: the keys of those in the values.
-/// pins: with the marks.
-std::optional<Problem> checkReferencesInFile(const ConfigValue &document, const SecretNames &referred,
-                                             const SecretPins &pins, QByteArrayView base)
+/// Refuses a file in which a program would get a reference, or which no instance could deliver.
+class ReferenceCheck
 {
-    const std::optional<EffectiveFile> effective = effectiveFile(document);
-    for (const auto &[key, mark] : pins) {
-        if (encodingOfKey(key) == binaryEncoding && (!effective || binaryReferenceOf(effective->file) != key))
-            return Problem{400, "bad-reference",
-                           "A reference with base64-decode must be the whole of a file with the format text: give it "
-                           "an application of its own."};
+public:
+    /// referred: the keys of the references in the values. pins: with the marks.
+    ReferenceCheck(const SecretNames &referred, const SecretPins &pins, QByteArrayView base)
+        : m_referred(referred)
+        , m_pins(pins)
+    {
+        for (const SecretReference &reference : findSecretReferences(asStd(base)))
+            m_inBase.insert(reference.key);
     }
-    if (!effective || effective->source != EffectiveFile::Source::File)
-        return std::nullopt;
-    std::set<std::string_view> inBase;
-    for (const SecretReference &reference : findSecretReferences(asStd(base)))
-        inBase.insert(reference.key);
-    SecretNames names;
-    for (const SecretReference &reference : findSecretReferences(effective->file.text)) {
-        if (pins.contains(reference.key) || (!referred.contains(reference.key) && !inBase.contains(reference.key)))
-            names.emplace(reference.key);
+
+    [[nodiscard]] std::optional<Problem> ofApplication(const ConfigValue &document) const
+    {
+        if (isFolder(document)) {
+            auto problem = ofEntries(document.at("config"));
+            for (const ConfigValue &patch : document.at("for").children)
+                problem = problem ? problem : ofEntries(patch);
+            return problem;
+        }
+        const EffectiveFile effective = effectiveFile(document).value_or(EffectiveFile());
+        if (auto problem = ofBinaryReferences(effective.file, m_referred))
+            return problem;
+        return effective.source == EffectiveFile::Source::File ? ofText(effective.file) : std::nullopt;
     }
-    const std::string_view cause = names.empty() ? "" : whyReferencesAreUnusable(effective->file, names);
-    if (cause.empty())
+
+private:
+    [[nodiscard]] std::optional<Problem> ofEntries(const ConfigValue &entries) const
+    {
+        for (const ConfigValue &entry : entries.children) {
+            const auto file = referenceKeysIn(entry).empty() ? std::nullopt : fileOfEntry(entry);
+            if (!file)
+                continue;
+            auto problem = ofBinaryReferences(*file, referenceKeysIn(InstanceConfig::ofFile(*file).values));
+            problem = problem ? problem : ofText(*file);
+            if (problem) {
+                problem->detail.prepend(toByteArray(entry.key + ": "));
+                return problem;
+            }
+        }
         return std::nullopt;
-    return Problem{400, "bad-reference", "A secret cannot be written into this file. " + toByteArray(cause)};
-}
+    }
+
+    [[nodiscard]] std::optional<Problem> ofBinaryReferences(const ConfigFile &file, const SecretNames &keys) const
+    {
+        for (const std::string &key : keys) {
+            if (encodingOfKey(key) == binaryEncoding && m_pins.contains(key) && binaryReferenceOf(file) != key)
+                return Problem{400, "bad-reference",
+                               "A reference with base64-decode must be the whole of a file with the format text: give "
+                               "it an application of its own, or a file in a folder."};
+        }
+        return std::nullopt;
+    }
+
+    /// The values do not show a reference in a key that occurs again, so this reads the text.
+    [[nodiscard]] std::optional<Problem> ofText(const ConfigFile &file) const
+    {
+        SecretNames names;
+        for (const SecretReference &reference : findSecretReferences(file.text)) {
+            const bool isNew = !m_referred.contains(reference.key) && !m_inBase.contains(reference.key);
+            if (isNew || m_pins.contains(reference.key))
+                names.emplace(reference.key);
+        }
+        const std::string_view cause = names.empty() ? "" : whyReferencesAreUnusable(file, names);
+        if (cause.empty())
+            return std::nullopt;
+        return Problem{400, "bad-reference", "A secret cannot be written into this file. " + toByteArray(cause)};
+    }
+
+    const SecretNames &m_referred;
+    const SecretPins &m_pins;
+    std::set<std::string_view> m_inBase;
+};
 
 Result<Document, Problem> withPins(const Document &application, const SecretPins &pins)
 {
@@ -230,6 +278,8 @@ SecretNames secretMarksIn(QByteArrayView text)
 
 SecretNames secretsReferredInText(QByteArrayView text)
 {
+    if (isFolderText(text))
+        return secretsReferredBy(parseJsonOrNull(asStd(text)));
     SecretNames names;
     for (const QByteArrayView member : {"config", "for"}) {
         const QByteArrayView nested = nestedValueIn(text, member);
@@ -264,7 +314,7 @@ Result<Document, Problem> pinSecrets(const Store &store, Document application, c
         return chosen.error();
     const SecretPins &pins = *chosen;
     if (auto problem = choice.hasSecrets && !choice.isLenient
-            ? checkReferencesInFile(document, keys, pins, base ? base->body() : QByteArrayView())
+            ? ReferenceCheck(keys, pins, base ? base->body() : QByteArrayView()).ofApplication(document)
             : std::nullopt)
         return *std::move(problem);
     // Without secrets, a field of this name is the user's own.
@@ -290,7 +340,9 @@ bool hasMalformedReference(QByteArrayView text)
     if (!mentionsSecrets(text))
         return false;
     const ConfigValue document = parseJsonOrNull(asStd(text));
-    return hasMalformedReferenceIn(document.at("config")) || hasMalformedReferenceIn(document.at("for"));
+    const ConfigValue &config = document.at("config");
+    return (isFolder(document) ? hasMalformedReferenceIn(withParsedFiles(config)) : hasMalformedReferenceIn(config))
+        || hasMalformedReferenceIn(document.at("for"));
 }
 
 bool hasUnpinnedReference(QByteArrayView text)

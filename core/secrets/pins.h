@@ -32,7 +32,7 @@ struct PinChoice {
 /// These return the pins and marks in the canonical text of an application, without parsing all of it.
 [[nodiscard]] SecretPins secretPinsIn(QByteArrayView text);
 [[nodiscard]] SecretNames secretMarksIn(QByteArrayView text);
-/// Like secretsReferredBy(), but it parses only the lines of the canonical text that have a reference.
+/// Like secretsReferredBy(), but of a single file it parses only the lines that have a reference.
 [[nodiscard]] SecretNames secretsReferredInText(QByteArrayView text);
 
 /// Returns an application with one pin for each of its references, or why that is not possible.

@@ -5,6 +5,8 @@
 
 #include "common/files/formats/parsingcost.h"
 #include "resource/canonicaljson.h"
+#include "resource/folderchecks.h"
+#include "resource/jsonshape.h"
 
 #include <algorithm>
 
@@ -30,11 +32,7 @@ constexpr qint64 costOfHook = 3000;
 /// Returns the number of lines in a top-level array or object of a canonical text.
 qint64 countLinesOfMember(QByteArrayView text, QByteArrayView key)
 {
-    const QByteArrayView opening = topLevelMember(text, key);
-    if (opening != "{" && opening != "[")
-        return 0;
-    const std::string_view rest = asStd(text.sliced(opening.data() - text.data()));
-    return std::ranges::count(rest.substr(0, rest.find(opening == "{" ? "\n  }" : "\n  ]")), '\n');
+    return std::max<qint64>(nestedValueIn(text, key).count('\n') - 1, 0);
 }
 
 qint64 costOfIndexes(ResourceKind kind, QByteArrayView body)
@@ -72,8 +70,11 @@ qint64 costOfBlock(QByteArrayView path, QByteArrayView body)
 qint64 MemoryCost::parsingOf(QByteArrayView body)
 {
     constexpr qsizetype maxCheapBytes = 8 * 1024;
-    // A canonical text has a line for each value.
-    return body.size() <= maxCheapBytes ? 0 : parsingCostOfJson(body.size(), std::ranges::count(body, '\n'));
+    if (body.size() <= maxCheapBytes)
+        return 0;
+    // A canonical text has a line for each value, but not for those in the files of a folder.
+    const qint64 inFiles = isFolderText(body) ? JsonShape::of(body).valuesInStrings : 0;
+    return parsingCostOfJson(body.size(), std::ranges::count(body, '\n') + inFiles);
 }
 
 MemoryCost MemoryCost::of(ResourceKind kind, QByteArrayView path, QByteArrayView body)

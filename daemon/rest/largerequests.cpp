@@ -49,7 +49,7 @@ bool LargeRequests::takes(const ApiCall &call, const Route &route) const
 {
     constexpr qsizetype maxDirectBytes = 32 * 1024; // A few milliseconds, even for YAML.
     // These may run on any thread. The first ones also parse the stored application.
-    static constexpr std::array editing{putFile, patchRecord, postRollout, postCheck};
+    static constexpr std::array editing{putFile, putFolderFile, deleteFolderFile, patchRecord, postRollout, postCheck};
     static constexpr std::array others{putRecord, deleteRecord, postHook, putToken, putPolicy, postBatch, putSecret};
     const bool edits = std::ranges::count(editing, route.handler) > 0;
     if (!edits && std::ranges::count(others, route.handler) == 0)
@@ -71,7 +71,8 @@ bool LargeRequests::takes(const ApiCall &call, const Route &route) const
     };
     const qsizetype bytes = std::max(call.request.body.size(), storedBytes);
     return (bytes > maxDirectBytes
-            || (bytes > maxDirectBytes / 32 && mentions("\"for\"") && (edits || mentions("nesoi_file"))))
+            || (bytes > maxDirectBytes / 32 && mentions("\"for\"")
+                && (edits || mentions("nesoi_file") || mentions("nesoi_folder"))))
         && (lane.isEmpty() || !claimsEmergency(call.request));
 }
 

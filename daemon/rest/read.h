@@ -19,6 +19,7 @@
 #include <iterator>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace nesoi
@@ -43,6 +44,7 @@ struct Read {
     /// ?seen=: a version that the client knows. The response must not be older.
     std::optional<RecordVersion> seen{};
     bool isOfFile = false; ///< Of an Application: only its bare file.
+    std::optional<std::string> pathInFolder{}; ///< Of that file, if it is one of a folder
     QByteArray rolloutHost{}; ///< Of a Rollout, its Turns or an Application: the path of the client's host.
     bool isInService = false; ///< Of Turns: the place of that host in the queue of its service.
     std::optional<QByteArray> rolloutTag{}; ///< Of an Application: the tag of that part, as the client knows it.

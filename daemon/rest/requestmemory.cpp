@@ -6,6 +6,7 @@
 #include "common/files/formats/parsingcost.h"
 #include "common/values/jsonsyntax.h"
 #include "http/requestbody.h"
+#include "resource/application.h"
 #include "resource/jsonshape.h"
 #include "rest/consul/consulhandler.h"
 #include "rest/handlers/batchhandler.h"
@@ -29,8 +30,8 @@ qint64 costOfRequestBody(const ApiCall &call, const Route &route)
 {
     constexpr qint64 copies = 4; // The decoded body, its canonical text, the record and the response
     const QByteArrayView body = call.request.body;
-    const bool hasOnlyText = route.handler == putFile || route.handler == postBatch || route.handler == putSecret
-        || (route.handler == postRollout && !call.target.value("document"))
+    const bool hasOnlyText = route.handler == putFile || route.handler == putFolderFile || route.handler == postBatch
+        || route.handler == putSecret || (route.handler == postRollout && !call.target.value("document"))
         || (route.handler == postCheck && call.target.value("format"));
     constexpr qsizetype maxCheapBytes = 1024; // This spares heartbeats and most other writes a scan.
     if (hasOnlyText || body.size() <= maxCheapBytes)
@@ -41,21 +42,17 @@ qint64 costOfRequestBody(const ApiCall &call, const Route &route)
 
 qint64 costOfStoredResource(const ApiCall &call, const Route &route)
 {
-    // The first three reserve by themselves, because they may parse it later. The others parse no stored resource, or
+    // The first five reserve by themselves, because they may parse it later. The others parse no stored resource, or
     // leave that to the SchemaChecker.
-    static constexpr std::array exempt{getResource, getConsul, patchRecord, putRecord, deleteRecord, postKeepAlive};
+    static constexpr std::array exempt{getResource,      getConsul, patchRecord,  putFolderFile,
+                                       deleteFolderFile, putRecord, deleteRecord, postKeepAlive};
     if (!call.resource || std::ranges::count(exempt, route.handler) > 0 || !call.resource->text().startsWith("/app/"))
         return 0;
-    return parsingCostAt(call.node.store, call.resource->subject());
+    const RecordPointer record = call.node.store.find(call.resource->subject());
+    return record ? MemoryCost::parsingOf(record->body()) : 0;
 }
 
 } // namespace
-
-qint64 parsingCostAt(const Store &store, const ResourcePath &path)
-{
-    const RecordPointer record = store.find(path);
-    return record ? MemoryCost::parsingOf(record->body()) : 0;
-}
 
 std::optional<Response> handleWithinMemory(const ApiCall &call, const Route &route)
 {
@@ -67,7 +64,7 @@ std::optional<Response> handleWithinMemory(const ApiCall &call, const Route &rou
     if (!problem)
         return route.handler(call);
     const qint64 maxBody = call.node.budget.limits.maxBody;
-    const bool isTooLarge = route.method == Route::Method::Put && !call.request.body.contains("nesoi_file")
+    const bool isTooLarge = route.method == Route::Method::Put && !mayHaveFileMark(call.request.body)
         && qint64(compactJsonSize(asStd(call.request.body))) > maxBody;
     return Response::refusal(isTooLarge ? bodyTooLarge(maxBody) : *problem); // Trying that one again would not help.
 }

@@ -12,7 +12,4 @@ namespace nesoi
 /// application. Returns a refusal if there is no room for that.
 [[nodiscard]] std::optional<Response> handleWithinMemory(const ApiCall &call, const Route &route);
 
-/// Returns what it takes to parse the resource at a path, or 0.
-[[nodiscard]] qint64 parsingCostAt(const Store &store, const ResourcePath &path);
-
 } // namespace nesoi

@@ -45,6 +45,9 @@ constexpr auto routeTable = [] {
         {Patch, "/srv/{name}/{host}", Access::Resource, patchRecord},
         {Delete, "/srv/{name}/{host}", Access::Resource, deleteRecord},
         {Delete, "/app/{name}", Access::Resource, deleteRecord},
+        {Get, "/app/{name}/files/{path}", Access::Resource, getResource},
+        {Put, "/app/{name}/files/{path}", Access::Resource, putFolderFile, large},
+        {Delete, "/app/{name}/files/{path}", Access::Resource, deleteFolderFile},
         {Get, "/app/{name}/rollout", Access::Resource, getResource},
         {Post, "/app/{name}/rollout", Access::Resource, postRollout, large},
         {Post, "/app/{name}/rollout/promote", Access::Resource, postPromotion},
@@ -290,7 +293,8 @@ RouteMatch matchRoute(std::optional<size_t> rule, const QByteArray &path)
     const Access access = match.route->access;
     if (access == Access::Resource || access == Access::Registration || access == Access::Reading
         || access == Access::ResourceOfAdministrator) {
-        match.resource = resourceIn(path);
+        const bool endsInFile = QByteArrayView(match.route->pattern).endsWith("{path}"); // It may have any name.
+        match.resource = resourceIn(endsInFile ? path.left(path.indexOf("/files/", qstrlen("/app/"))) : path);
         if (!match.resource)
             return {.problem = whyUnknown(path)};
     }

@@ -32,17 +32,6 @@ std::optional<qint64> parseMoment(const QByteArray &text)
     return hasRoom && momentText(moment) == text ? std::optional(moment) : std::nullopt;
 }
 
-QByteArrayView nestedValueIn(QByteArrayView text, QByteArrayView key)
-{
-    const QByteArrayView opening = topLevelMember(text, key);
-    if (opening != "{" && opening != "[")
-        return {};
-    const QByteArrayView closing(opening == "{" ? "\n  }" : "\n  ]");
-    const QByteArrayView rest = text.sliced(opening.data() - text.data());
-    const qsizetype end = rest.indexOf(closing);
-    return end < 0 ? QByteArrayView() : rest.first(end + closing.size());
-}
-
 std::optional<Document> takeCandidate(CanonicalObject &object, const Record &record)
 {
     const JsonMember *application = object.find("application");

@@ -22,8 +22,6 @@ namespace nesoi
 
 /// Returns a top-level string that needs no escaping, such as a state or a time, without parsing all of the text.
 [[nodiscard]] QByteArrayView plainStringIn(QByteArrayView text, QByteArrayView key);
-/// Likewise, returns the text of a top-level array or object, or an empty text if it has no elements.
-[[nodiscard]] QByteArrayView nestedValueIn(QByteArrayView text, QByteArrayView key);
 
 /// Removes the member `application`, and returns it. record: the one whose text the object is.
 [[nodiscard]] std::optional<Document> takeCandidate(CanonicalObject &object, const Record &record);

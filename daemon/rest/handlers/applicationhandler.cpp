@@ -5,6 +5,8 @@
 
 #include "common/values/jsonsyntax.h"
 #include "http/requestbody.h"
+#include "resource/folderchecks.h"
+#include "rest/handlers/folderhandler.h"
 #include "rest/read.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
@@ -30,7 +32,7 @@ Result<ConfigFormat, Problem> chooseFormat(const Request &request, const RecordP
     if (const auto format = formatOfMediaType(asStd(request.field("Content-Type").value_or(QByteArray()))))
         return *format;
     const auto stored = current ? storedFile(current->body()) : std::nullopt;
-    if (!stored)
+    if (!stored || stored->storedFormat == ConfigFormat::Folder) // The body may be meant as a single file.
         return ConfigFormat::Json;
     // Compat(0.1.0): After a mismatch, a client sends either the original file or the JSON that GET has returned.
     const bool isJson = stored->file.format != stored->storedFormat && parseStrictJson(asStd(request.body)).ok();
@@ -55,6 +57,11 @@ Result<FileMembers, Problem> parseFileBody(const ApiCall &call, const RecordPoin
     const auto format = chooseFormat(call.request, current);
     if (!format)
         return format.error();
+    const bool isOfFolder = *format == ConfigFormat::Folder;
+    if (auto problem = current ? checkKeepsKind(current->path(), current->body(), isOfFolder) : std::nullopt)
+        return *std::move(problem);
+    if (isOfFolder)
+        return parseFileMembers(*format, call.request.body, limitsOfFolder(documentLimits(call.node), current));
     const qint64 maxBytes = call.node.budget.limits.maxBody;
     if (!fileFits(call.request.body, *format, current, maxBytes))
         return bodyTooLarge(maxBytes);

@@ -32,6 +32,14 @@ QByteArrayView ApiCall::rest() const
     return behind.chopped(behind.endsWith('/') ? 1 : 0);
 }
 
+std::optional<std::string> ApiCall::pathInFolder() const
+{
+    constexpr std::string_view start = "/files/";
+    const std::string_view behind = asStd(target.path).substr(size_t(resource->text().size()));
+    const bool isInFolder = resource->kind() == ResourceKind::Application && behind.starts_with(start);
+    return isInFolder ? std::optional(std::string(behind.substr(start.size()))) : std::nullopt;
+}
+
 QByteArray ApiCall::baseUrl() const
 {
     if (!node.publicUrl.isEmpty())

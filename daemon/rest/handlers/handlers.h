@@ -11,6 +11,7 @@
 #include <QByteArray>
 
 #include <optional>
+#include <string>
 
 namespace nesoi
 {
@@ -48,7 +49,9 @@ struct ApiCall {
     /// Returns the path behind the resource, such as "/history/previous", without a slash at its end.
     [[nodiscard]] QByteArrayView rest() const;
     /// Returns whether the client wants the bare file of an application.
-    [[nodiscard]] bool isOfFile() const { return rest().startsWith("/config"); }
+    [[nodiscard]] bool isOfFile() const { return rest().startsWith("/config") || pathInFolder(); }
+    /// Returns the PATH of /app/NAME/files/PATH, which is not checked yet.
+    [[nodiscard]] std::optional<std::string> pathInFolder() const;
     /// Returns Token::client(), or an empty text in open mode.
     [[nodiscard]] QByteArray identity() const { return access ? access->client() : QByteArray(); }
     /// Returns Record::client.
@@ -75,6 +78,9 @@ std::optional<Response> deleteRecord(const ApiCall &call);
 std::optional<Response> postHook(const ApiCall &call);
 // applicationhandler.cpp
 std::optional<Response> putFile(const ApiCall &call);
+// folderhandler.cpp
+std::optional<Response> putFolderFile(const ApiCall &call);
+std::optional<Response> deleteFolderFile(const ApiCall &call);
 // tokenhandler.cpp
 std::optional<Response> putToken(const ApiCall &call);
 std::optional<Response> postRotation(const ApiCall &call);

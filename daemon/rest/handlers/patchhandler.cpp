@@ -91,19 +91,7 @@ std::optional<Response> patchRecord(const ApiCall &call)
         response.addField("Accept-Patch", mergePatchType);
         return response;
     }
-    // If the patch does not fit this node's version, it may fit the leader's. Without a base, the Batch tries again.
-    const RecordPointer current = call.node.store.find(*call.resource);
-    auto document = derivation->derive(current);
-    if (document)
-        derivation->base = current;
-    else
-        document = Document{.path = *call.resource, .text = {}};
-    auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
-    if (write) {
-        write->request.derivation = std::make_shared<WriteRequest::Derivation>(*std::move(derivation));
-        write->request.buildsOnLatest = true;
-    }
-    return submitWrite(std::move(write), call.request.isAlone);
+    return submitChange(call, *std::move(derivation));
 }
 
 } // namespace nesoi

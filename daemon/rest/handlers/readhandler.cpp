@@ -6,14 +6,15 @@
 #include "resource/application.h"
 #include "rest/consul/consulhandler.h"
 #include "rest/handlers/collectionhandler.h"
+#include "rest/handlers/folderhandler.h"
 #include "rest/handlers/handlers.h"
 #include "rest/handlers/reviewwarnings.h"
 #include "rest/handlers/rolloutparthandler.h"
 #include "rest/handlers/statuslisthandler.h"
-#include "rest/requestmemory.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
 #include "rollout/requests/reviews.h"
+#include "store/memorycost.h"
 #include "store/recovery.h"
 
 #include <QStringBuilder>
@@ -40,7 +41,9 @@ bool hasSeenVersion(const NodeContext &node, const Read &read)
 Response getApplication(const NodeContext &node, const Read &read)
 {
     MemoryReservation memory(node.memory);
-    if (const auto problem = memory.waitFor(read.isOfFile ? parsingCostAt(node.store, read.path) : 0))
+    const RecordPointer record = read.isOfFile ? node.store.find(read.path) : RecordPointer();
+    const bool parses = record && !answerConditions(read.conditions, entityTag(*record));
+    if (const auto problem = memory.waitFor(parses ? MemoryCost::parsingOf(record->body()) : 0))
         return Response::refusal(*problem);
     Response response = read.rolloutHost.isEmpty() ? getRecord(node.store, read) : getForRolloutHost(node, read);
     const bool showsState = !read.isOfFile && (response.status == 200 || response.status == 404);
@@ -57,6 +60,19 @@ Response getProposalWithWarnings(const NodeContext &node, const Read &read)
     return response;
 }
 
+Response responseWithFile(const Record &application, const ConfigFile &file)
+{
+    Response response{.contentType
+                      = toByteArray(mediaType(file.format)) + "; charset=" + toByteArray(charsetName(file.encoding)),
+                      .body = toByteArray(file.bytes()),
+                      .entityTag = entityTag(application)};
+    response.addField("Nesoi-Format", toByteArray(formatName(file.format)));
+    // A file may be HTML or JavaScript. No browser may run it with the rights of this origin.
+    response.addField("X-Content-Type-Options", "nosniff");
+    response.addField("Content-Security-Policy", "default-src 'none'; sandbox");
+    return response;
+}
+
 } // namespace
 
 Response fileResponse(const Record &application)
@@ -64,19 +80,11 @@ Response fileResponse(const Record &application)
     const auto stored = storedFile(application.body());
     if (!stored)
         return notFound(application.path());
-    const ConfigFile &file = stored->file;
-    Response response{.contentType
-                      = toByteArray(mediaType(file.format)) + "; charset=" + toByteArray(charsetName(file.encoding)),
-                      .body = toByteArray(file.bytes()),
-                      .entityTag = entityTag(application)};
-    response.addField("Nesoi-Format", toByteArray(formatName(file.format)));
+    Response response = responseWithFile(application, stored->file);
     // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (stored->source == EffectiveFile::Source::Mismatch)
         response.addWarnings({warningOf(
             "file-mismatch", "This is `config`, because `config_file` disagrees with it: store the file again.")});
-    // A file may be HTML or JavaScript. No browser may run it with the rights of this origin.
-    response.addField("X-Content-Type-Options", "nosniff");
-    response.addField("Content-Security-Policy", "default-src 'none'; sandbox");
     return response;
 }
 
@@ -90,6 +98,9 @@ Response getRecord(const Store &store, const Read &read)
         response = notFound(path);
     } else if (auto answer = answerConditions(read.conditions, tag)) {
         response = *std::move(answer);
+    } else if (read.pathInFolder) {
+        const auto file = findFileInFolder(*record, *read.pathInFolder);
+        response = file ? responseWithFile(*record, *file) : Response::of(file.error());
     } else if (read.isOfFile) {
         response = fileResponse(*record);
     } else {
@@ -153,6 +164,7 @@ std::optional<Response> getResource(const ApiCall &call)
     read->baseUrl = call.baseUrl();
     read->access = call.access;
     read->isOfFile = call.isOfFile();
+    read->pathInFolder = call.pathInFolder();
     if (read->wait || !hasSeenVersion(node, *read)) {
         auto response = call.worker.longPolls.begin(call.request.token, *std::move(read), LongPolls::Clock::now());
         call.handling.isLongPoll = !response;

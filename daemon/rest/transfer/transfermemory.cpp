@@ -3,6 +3,7 @@
 
 #include "rest/transfer/transfermemory.h"
 
+#include "resource/application.h"
 #include "resource/jsonshape.h"
 #include "secrets/pins.h"
 #include "store/store.h"
@@ -57,7 +58,7 @@ std::optional<Problem> TransferMemory::prepare(const ResourcePath &path, QByteAr
     qint64 bytes = 6 * shape.canonicalBytes + 130 * shape.members;
     const bool isApplication = path.kind() == ResourceKind::Application;
     const bool mayHideWords = isApplication && text.contains("\\u00");
-    const bool hasFile = isApplication && (mayHideWords || text.contains("nesoi_file"));
+    const bool hasFile = isApplication && (mayHideWords || mayHaveFileMark(text));
     const bool needsValues = hasFile || path.kind() == ResourceKind::Schema
         || (isApplication && (hasSchema || mentionsSecrets(text) || m_store.holds(path.part(ResourceKind::Schema))));
     if (needsValues)

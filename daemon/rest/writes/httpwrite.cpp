@@ -215,6 +215,23 @@ std::optional<Response> submitWrite(Result<PendingWrite, Problem> &&write, bool 
     return outcome ? std::optional(responseTo(*outcome)) : std::nullopt;
 }
 
+std::optional<Response> submitChange(const ApiCall &call, WriteRequest::Derivation derivation)
+{
+    // If the change does not fit this node's version, it may fit the leader's. Without a base, the Batch tries again.
+    const RecordPointer current = call.node.store.find(*call.resource);
+    auto document = derivation.derive(current);
+    if (document)
+        derivation.base = current;
+    else
+        document = Document{.path = *call.resource, .text = {}};
+    auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
+    if (write) {
+        write->request.derivation = std::make_shared<WriteRequest::Derivation>(std::move(derivation));
+        write->request.buildsOnLatest = true;
+    }
+    return submitWrite(std::move(write), call.request.isAlone);
+}
+
 Response responseTo(const WriteOutcome &outcome)
 {
     Response response = resultOf(outcome);

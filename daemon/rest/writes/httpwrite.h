@@ -34,6 +34,8 @@ namespace nesoi
                                                          Result<Document, Problem> &&document);
 /// Passes a write to the WriteEntrance. Returns nothing if WorkerContext::writes responds. isAlone: Request::isAlone.
 [[nodiscard]] std::optional<Response> submitWrite(Result<PendingWrite, Problem> &&write, bool isAlone);
+/// Submits a change of a part of the request's resource. It builds on the latest version in the cluster.
+[[nodiscard]] std::optional<Response> submitChange(const ApiCall &call, WriteRequest::Derivation derivation);
 [[nodiscard]] Response responseTo(const WriteOutcome &outcome);
 
 } // namespace nesoi

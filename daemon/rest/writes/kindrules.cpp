@@ -7,6 +7,7 @@
 #include "gossip/level.h"
 #include "instances/crashloop.h"
 #include "live/serviceindex.h"
+#include "resource/folderchecks.h"
 #include "resource/policy.h"
 #include "resource/statusrecords.h"
 #include "rest/writes/pinning.h"
@@ -50,6 +51,14 @@ std::optional<Problem> guardFloor(const NodeContext &node, const Document &maint
                          "disable --force (with curl, ?force=true)."};
 }
 
+/// Runs on the thread that writes, because another request may have created the application meanwhile.
+std::optional<Problem> guardFolder(const Document &application, const Batch &batch)
+{
+    const RecordPointer current = batch.current(application.path);
+    return checkKeepsKind(application.path, current ? current->body() : QByteArrayView(),
+                          isFolderText(application.text));
+}
+
 } // namespace
 
 std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath &path)
@@ -63,6 +72,19 @@ std::optional<Problem> checkLevelOfKind(PendingWrite &write)
     const bool isExempt
         = write.way == PendingWrite::Way::Restore && (write.request.isDeletion() || !write.path().isKnown());
     return isExempt ? std::nullopt : checkLevelFor(write.node, write.path());
+}
+
+std::optional<Problem> checkFolder(PendingWrite &write)
+{
+    if (!write.stores(ResourceKind::Application))
+        return std::nullopt;
+    write.request.addGuard(guardFolder);
+    const QByteArray &text = write.request.document.text; // Empty for a patch that fits only the leader's version
+    const bool becomesFolder = isFolderText(text);
+    if (const RecordPointer current = write.node.store.find(write.path()))
+        return text.isEmpty() ? std::nullopt : checkKeepsKind(write.path(), current->body(), becomesFolder);
+    // An old node that comes later must not block the changes of a folder that programs use.
+    return becomesFolder ? checkLevel(write.node.gossip.view()->members, folderLevel, "A folder") : std::nullopt;
 }
 
 std::optional<Problem> checkHostOfMaintenance(PendingWrite &write)

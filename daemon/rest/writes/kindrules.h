@@ -16,6 +16,7 @@ namespace nesoi
 // Rows of the list of checks:
 [[nodiscard]] std::optional<Problem> checkLevelOfKind(PendingWrite &write);
 [[nodiscard]] std::optional<Problem> checkStateOfInstance(PendingWrite &write); ///< Also calls passOnCrashes().
+[[nodiscard]] std::optional<Problem> checkFolder(PendingWrite &write);
 [[nodiscard]] std::optional<Problem> checkHostOfMaintenance(PendingWrite &write);
 [[nodiscard]] std::optional<Problem> checkFloorOfMaintenance(PendingWrite &write);
 [[nodiscard]] std::optional<Problem> checkLevelOfPolicy(PendingWrite &write);

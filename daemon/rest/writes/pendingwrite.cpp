@@ -156,6 +156,7 @@ constexpr auto writeChecks = [] {
         {Kind, checkFeaturesOfToken, ~only(Restore)},
         {Kind, checkUseOfSecret, ~only(Restore)},
         {Kind, checkLevelOfKind, all},
+        {Kind, checkFolder, ~only(Leader)},
         {Kind, checkLevelOfPolicy, all},
         {Kind, checkStateOfInstance, all},
         {Pins, choosePins, ~only(Restore, Leader)},

@@ -107,6 +107,14 @@ std::optional<Problem> checkUploadedFile(const Request &request, const Store &st
                          "or send another Content-Type."};
 }
 
+std::optional<Problem> checkForSlip(const Request &request)
+{
+    const std::optional<QByteArray> slip = describeSlip(request);
+    if (!slip)
+        return std::nullopt;
+    return Problem{400, "bad-upload", *slip + " If this is the file, add a line break or send another Content-Type."};
+}
+
 Problem explainSyntaxError(const Request &request, Problem problem)
 {
     if (const std::optional<QByteArray> slip = problem.type == "bad-syntax" ? describeSlip(request) : std::nullopt)

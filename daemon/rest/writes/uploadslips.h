@@ -21,6 +21,8 @@ namespace nesoi
 /// remove all keys. application: what the body makes of it.
 [[nodiscard]] std::optional<Problem> checkUploadedFile(const Request &request, const Store &store,
                                                        const Document &application);
+/// Refuses such an upload, whatever it would replace.
+[[nodiscard]] std::optional<Problem> checkForSlip(const Request &request);
 /// Adds the same advice to a syntax error in such a body.
 [[nodiscard]] Problem explainSyntaxError(const Request &request, Problem problem);
 

@@ -57,6 +57,11 @@ def many_values(number: int) -> list[Request]:
     return [Request("PUT", f"/app/values{number}/config?format={file_format}", text)]
 
 
+def folders(number: int) -> list[Request]:
+    files = {f"{i}.conf": "line\n" * 20 for i in range(990)} | {"a.yaml": f"a: nesoi-secret(s0-0)\nb: {zeros(20_000)}"}
+    return imported({f"/app/folder{number}": {"config": files, "config_file": {"nesoi_folder": 1}}})
+
+
 def patches(number: int) -> list[Request]:
     return [put(f"/app/patched{number}-{i}", config={"a": 0}, **{"for": {f"h{k}": {"a": k} for k in range(5000)}})
             for i in range(4)]
@@ -147,4 +152,4 @@ def tombstones(number: int) -> list[Request]:
 SHAPES: list[Callable[[int], list[Request]]] = [
     small_applications, large_applications, many_values, patches, schemas, hosts_of_one_service, services, labels,
     endpoints, missing_applications, hosts_with_many_values, expired_hosts, maintenance, reports, web_hooks, tokens,
-    policies, secrets, rollouts, tombstones]
+    policies, secrets, rollouts, tombstones, folders]

@@ -32,6 +32,7 @@ def never_refused(versions: dict[str, str]) -> dict[str, list[Request]]:
     return {
         "GET /app/{name}": get(APP, "/app/text0", f"{APP}?rollout_for={HOST}"),
         "GET /app/{name}/config": get(f"{APP}/config", "/app/text0/config", "/app/patched0-0/config"),
+        "GET /app/{name}/files/{path}": get("/app/folder0/files/a.yaml"),
         "GET /app/{name}/schema": get("/app/schema0-0/schema"),
         "GET /app/{name}/policy": get("/app/reviewed/policy"),
         "GET /app/{name}/secrets": get(f"{APP}/secrets"),
@@ -108,7 +109,11 @@ def may_be_refused(versions: dict[str, str], backup: bytes) -> dict[str, list[Re
         "POST /import": [Request("POST", f"/import?dry_run={is_dry}", large_import) for is_dry in ("true", "false")],
         "POST /restore": [Request("POST", f"/restore?{query}", backup) for query in ("prune=true&dry_run=true", "")],
         "PUT /app/{name}": [put("/app/new", config=[0] * 500_000)],
-        "PUT /app/{name}/config": [Request("PUT", f"/app/new/config?format={name}", text) for name, text in FILES],
+        "PUT /app/{name}/config": [Request("PUT", f"/app/new/config?format={name}", text) for name, text in FILES]
+        + [Request("PUT", "/app/folder0/config?format=folder", json.dumps({"a.yaml": zeros(500_000)}))],
+        "PUT /app/{name}/files/{path}": [Request("PUT", f"/app/folder0/files/new?format={name}", text)
+                                         for name, text in FILES],
+        "DELETE /app/{name}/files/{path}": [Request("DELETE", "/app/folder0/files/0.conf")],
         "PUT /app/{name}/schema": [Request("PUT", f"{APP}/schema", json.dumps({"not": {"enum": list(range(130_000))}})),
                                    Request("PUT", f"{APP}/schema", '{"items": {"type": "string"}}')],
         "PATCH /app/{name}": [Request("PATCH", f"/app/values{i}", '{"config": {"b": 1}}') for i in (1, 2, 3)]

@@ -68,6 +68,11 @@ ApiWarning ApiWarning::about(std::string_view path) const
     return ApiWarning{std::string(path) + ": " + text, fields, isAdvisory}.with("path", path);
 }
 
+ApiWarning ApiWarning::inFile(std::string_view name) const
+{
+    return ApiWarning{std::string(name) + ": " + text, fields, isAdvisory}.with("file", name);
+}
+
 WarningHeaders WarningHeaders::of(const ApiWarnings &warnings, std::size_t maxBytes)
 {
     constexpr std::size_t roomForCount = 50 + warningSeparator.size();

@@ -18,20 +18,20 @@ namespace nesoi
 /// docs/reference/rest-api.md#warnings lists the kinds and their arguments.
 struct WarningKind {
     static constexpr auto all
-        = std::to_array<std::string_view>({"ambiguous-files", "author-revoked",     "counting-services",
-                                           "disabled-hosts",  "empty-sites",        "file",
-                                           "file-mismatch",   "incomplete-file",    "kept-pin",
-                                           "last-instances",  "left-out",           "literal-wildcard",
-                                           "lost-protection", "misread-secret",     "missing-secrets",
-                                           "new-pins",        "no-cluster-key",     "no-instances",
-                                           "no-keys",         "old-clients",        "old-instances",
-                                           "old-latecomers",  "old-nodes",          "old-spelling",
-                                           "reason-dropped",  "refused-base",       "schema-hidden",
-                                           "skipped-rules",   "skipped-services",   "text-reference",
-                                           "token-needed",    "too-few-approvers",  "unconfirmed-key",
-                                           "unknown-token",   "unmatched-services", "unproven-reload",
-                                           "unsigned-hooks",  "untested-creation",  "untested-patches",
-                                           "unused-policy",   "wider-token"});
+        = std::to_array<std::string_view>({"ambiguous-files",  "author-revoked",  "counting-services",
+                                           "disabled-hosts",   "empty-sites",     "file",
+                                           "file-mismatch",    "incomplete-file", "kept-pin",
+                                           "last-instances",   "left-out",        "literal-wildcard",
+                                           "lost-protection",  "misread-secret",  "missing-secrets",
+                                           "new-pins",         "no-cluster-key",  "no-instances",
+                                           "no-keys",          "old-clients",     "old-instances",
+                                           "old-latecomers",   "old-nodes",       "old-spelling",
+                                           "private-key",      "reason-dropped",  "refused-base",
+                                           "schema-hidden",    "skipped-rules",   "skipped-services",
+                                           "text-reference",   "token-needed",    "too-few-approvers",
+                                           "unconfirmed-key",  "unknown-token",   "unmatched-services",
+                                           "unproven-reload",  "unsigned-hooks",  "untested-creation",
+                                           "untested-patches", "unused-policy",   "wider-token"});
 
     /// Does not compile unless the name is in the table.
     consteval WarningKind(const char *text)
@@ -55,6 +55,8 @@ struct ApiWarning {
     [[nodiscard]] ApiWarning with(std::string name, std::string_view argument) const;
     /// Returns it for a response that is about several resources.
     [[nodiscard]] ApiWarning about(std::string_view path) const;
+    /// Returns it for a file in a folder.
+    [[nodiscard]] ApiWarning inFile(std::string_view name) const;
 
     [[nodiscard]] const std::string &kind() const { return fields.at("kind").text; }
     [[nodiscard]] bool is(WarningKind other) const { return kind() == other.name; }

@@ -39,7 +39,7 @@ ApiWarnings withoutKnownWarnings(ApiWarnings received, const ApiWarnings &known)
             const auto agrees
                 = [&](const char *name) { return warning.fields.at(name).text == other.fields.at(name).text; };
             if (warning.is("file") || warning.is("refused-base"))
-                return agrees("kind") && agrees("rule") && agrees("line");
+                return agrees("kind") && agrees("rule") && agrees("line") && agrees("file");
             return warning.text == other.text; // Compat(0.4.0): Also for a file, because these nodes send no fields.
         };
         return std::ranges::any_of(known, isSame) || std::ranges::any_of(asSent, isSame);
