@@ -67,6 +67,14 @@ void shareOneHeapIfLimited(char *argv[])
     pthread_attr_destroy(&attributes);
 }
 
+void commitMemoryOnDemand()
+{
+    constexpr int eagerCommit = 3; // mi_option_eager_commit, which mimalloc 3 ignores
+    static const auto setOption = findOptionSetterOfMimalloc();
+    if (setOption && softLimitOf(RLIMIT_DATA) != noLimit)
+        setOption(eagerCommit, 0);
+}
+
 void releaseFreedMemory()
 {
     constexpr int purgeDelay = 15; // mi_option_decommit_delay in mimalloc 2.0, and mi_option_purge_delay since

@@ -22,6 +22,10 @@ inline constexpr qint64 limitedStackBytes = 2 << 20;
 /// what each of its threads has ever needed.
 void shareOneHeapIfLimited(char *argv[]);
 
+/// Makes mimalloc commit only the memory that it uses, for a node that gets `ulimit -d` while it runs. By default, each
+/// of its threads makes 32 MiB writable at once, and a few such steps can pass the limit between two measurements.
+void commitMemoryOnDemand();
+
 /// Returns freed memory to the system, and makes mimalloc do so at once from now on. This costs some speed.
 void releaseFreedMemory();
 

@@ -98,6 +98,7 @@ MemoryUse MemoryWatch::measure()
         return m_use;
     m_nextMeasurement.setRemainingTime(std::chrono::milliseconds(10));
 
+    commitMemoryOnDemand(); // The limit may be new.
     if (m_use.used > m_use.limit / 2 && m_nextRelease.hasExpired()) {
         releaseFreedMemory();
         m_nextRelease.setRemainingTime(std::chrono::milliseconds(200));
