@@ -64,7 +64,9 @@ std::optional<Problem> MemoryReservation::waitFor(qint64 bytes)
     // A large share would make the next request fail, although that only has to wait for this one.
     if (bytes <= m_memory.m_measure().roomForRequests() / 8 && !growTo(bytes))
         return std::nullopt;
-    m_turn = std::unique_lock(m_memory.m_turn);
+    m_turn = mustNotWait ? std::unique_lock(m_memory.m_turn, std::try_to_lock) : std::unique_lock(m_memory.m_turn);
+    if (!m_turn)
+        return growTo(bytes);
     return growTo(bytes - m_memory.m_measure().ofData.parsing);
 }
 

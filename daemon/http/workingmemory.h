@@ -60,6 +60,9 @@ public:
     /// take turns. MemoryCost::parsing of a stored resource is never refused. Call it once.
     [[nodiscard]] std::optional<Problem> waitFor(qint64 bytes);
 
+    /// While this is true, waitFor() refuses instead of waiting for its turn. The thread that writes sets it.
+    static inline thread_local bool mustNotWait = false;
+
     static constexpr qint64 freeBytes = 256 * 1024;
 
 private:

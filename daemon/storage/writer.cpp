@@ -3,10 +3,13 @@
 
 #include "storage/writer.h"
 
+#include "http/workingmemory.h"
 #include "logging.h"
 #include "storage/diskhealth.h"
 #include "storage/logmaintenance.h"
 #include "store/keepalive.h"
+
+#include <QScopedValueRollback>
 
 #include <pthread.h>
 
@@ -524,6 +527,7 @@ std::span<Merge> Writer::Private::firstMerges(std::span<Merge> merges) const
 
 std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requests, std::span<Merge> merges)
 {
+    const QScopedValueRollback keepsWriting(MemoryReservation::mustNotWait, true); // It may apply a patch again.
     const qint64 bytes = bytesOf(requests);
     Batch batch(batchContext());
     for (WriteRequest &request : requests)
