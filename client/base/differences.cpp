@@ -9,6 +9,7 @@
 #include "common/files/differences/difference.h"
 #include "common/files/differences/filecomparison.h"
 #include "common/files/formats/configfile.h"
+#include "common/files/formats/folder.h"
 #include "common/files/masking/secrets.h"
 #include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
@@ -149,6 +150,26 @@ std::string withoutQuotedText(std::string cause)
 
 } // namespace
 
+void appendFolderDifferences(std::vector<std::string> &lines, const std::vector<ChangedFile> &files,
+                             std::string_view application, const DifferenceOptions &options)
+{
+    for (const auto &[path, before, after] : files) {
+        const FileMasking masking{.schemas = options.schemas, .application = application, .path = path};
+        const FileComparison comparison = compareFiles(before ? &*before : nullptr, after ? &*after : nullptr,
+                                                       options.showsSecrets ? nullptr : &masking);
+        const std::size_t first = lines.size();
+        if (!before || !after)
+            lines.emplace_back(after ? "The file is added." : "The file is removed.");
+        appendDifferences(lines, comparison.values);
+        appendDifferences(lines, comparison.lines);
+        if (before && after)
+            appendFileDifferences(lines, comparison, *before, *after);
+        const std::string prefix = shownPart(path) + ": ";
+        for (std::size_t i = first; i < lines.size(); ++i)
+            lines[i].insert(0, prefix);
+    }
+}
+
 std::vector<std::string> describeDifferences(const ConfigValue &before, const ConfigValue &after,
                                              const DifferenceOptions &options)
 {
@@ -165,22 +186,27 @@ std::vector<std::string> describeDifferences(const ConfigValue &before, const Co
     appendDifferences(lines, comparison.files.lines);
     if (comparison.before && comparison.after)
         appendFileDifferences(lines, comparison.files, *comparison.before, *comparison.after);
+    appendFolderDifferences(lines, comparison.folder, (after.find("name") != nullptr ? after : before).at("name").text,
+                            options);
     if (comparison.hasContradiction)
         lines.emplace_back("Warning: in one of the two versions, `config` has other values than the file. Its schema "
                            "was checked only against `config`.");
     appendDifferences(lines, comparison.config, "(config) ");
-    const bool hasPatches = comparison.after && (before.find("for") != nullptr || after.find("for") != nullptr);
+    const bool hasPatches
+        = after.find("config") != nullptr && (before.find("for") != nullptr || after.find("for") != nullptr);
     const bool showsPatches = hasPatches && appendPatchDifferences(lines, before, after, options, found);
     for (ConfigValue *others : {&othersBefore, &othersAfter}) {
         if (showsPatches && hasOnlyActivePatches(before) && hasOnlyActivePatches(after)) {
             others->remove("for");
             others->remove(spellingMember);
         }
+        if ((isFolder(before) || isFolder(after)) && others->find("config_file") == nullptr)
+            others->set("config_file", folderMark()); // So the mark itself is no difference.
         found.findInApplication(*others, options.schemas);
     }
     std::ranges::move(describePinChanges(before, after), std::back_inserter(lines));
     appendDifferences(lines, findDifferences(&othersBefore, &othersAfter, secrets),
-                      comparison.before || comparison.after ? "(document) " : "");
+                      before.find("config") != nullptr || after.find("config") != nullptr ? "(document) " : "");
     return lines;
 }
 
@@ -197,15 +223,23 @@ std::vector<std::string> describeInstanceDifferences(const ConfigValue &before, 
         if (const std::optional<std::string> cause = config.applyPatches(findPatches(*document, patches)))
             return {"The differences are unknown. " + printable(*cause)};
         files.push_back(std::move(config.file));
-        pins.push_back(
-            jsonObject({{"config", config.values}, {std::string(secretPinsMember), document->at(secretPinsMember)}}));
+        pins.push_back(jsonObject({{"config", config.values},
+                                   {"config_file", isFolder(*document) ? folderMark() : ConfigValue()},
+                                   {std::string(secretPinsMember), document->at(secretPinsMember)}}));
     }
-    const FileComparison comparison
-        = compareFiles(&files.front(), &files.back(), options.showsSecrets ? nullptr : &masking);
+    if (isFolder(before) != isFolder(after))
+        return {"One version is a folder, and the other one is a single file."};
     std::vector<std::string> lines;
-    appendDifferences(lines, comparison.values);
-    appendDifferences(lines, comparison.lines);
-    appendFileDifferences(lines, comparison, files.front(), files.back());
+    if (isFolder(after)) {
+        appendFolderDifferences(lines, findChangedFiles(pins.front().at("config"), pins.back().at("config")),
+                                masking.application, options);
+    } else {
+        const FileComparison comparison
+            = compareFiles(&files.front(), &files.back(), options.showsSecrets ? nullptr : &masking);
+        appendDifferences(lines, comparison.values);
+        appendDifferences(lines, comparison.lines);
+        appendFileDifferences(lines, comparison, files.front(), files.back());
+    }
     std::ranges::move(describePinChanges(pins.front(), pins.back()), std::back_inserter(lines));
     return lines;
 }

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/document.h"
-#include "common/files/differences/difference.h"
+#include "common/files/differences/filecomparison.h"
 #include "common/files/formats/format.h"
 #include "common/files/patches/patches.h"
 #include "common/values/value.h"
@@ -36,6 +36,10 @@ std::string shownPart(std::string_view text, std::string_view other = {});
 /// Appends the lines for differences. prefix: stands before each key.
 void appendDifferences(std::vector<std::string> &lines, const std::vector<ConfigDifference> &differences,
                        const std::string &prefix = {});
+
+/// Appends the lines that each of these files would have as a single one, with its path in front.
+void appendFolderDifferences(std::vector<std::string> &lines, const std::vector<ChangedFile> &files,
+                             std::string_view application, const DifferenceOptions &options);
 
 /// Returns lines such as "pool.max: 20 → 2000" for two documents of an application or a host. A document is null if
 /// the resource does not exist. Returns no line if only `updated_at` or `name` differ.

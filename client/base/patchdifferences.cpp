@@ -10,6 +10,7 @@
 #include "common/files/patches/writtenvalues.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -89,6 +90,8 @@ public:
     bool append(std::vector<std::string> &lines)
     {
         constexpr std::size_t maxComparedBytes = 64U << 20U;
+        if (m_before.isFolder() != m_after.isFolder())
+            return false;
         const PatchNames changed = changedPatches(m_before.patches, m_after.patches);
         const bool changesConfig = !haveSameValues(m_before.config.values, m_after.config.values);
         PatchNames names = changesConfig ? changedPatches({}, m_after.patches) : PatchNames();
@@ -150,6 +153,8 @@ private:
         ConfigValue patches;
         InstanceConfig excerpt{}; ///< For the patches of both sides, if one of them has a spelling
 
+        [[nodiscard]] bool isFolder() const { return config.file.format == ConfigFormat::Folder; }
+
         [[nodiscard]] WrittenValues writtenValues(const PatchCombination &names, bool usesSpelling = true) const
         {
             InstancePatches own;
@@ -184,8 +189,15 @@ private:
         return patch;
     }
 
+    /// For a folder, each difference has only the path of a file.
     [[nodiscard]] std::vector<ConfigDifference> compare(ConfigValue before, ConfigValue after) const
     {
+        if (m_after.isFolder()) {
+            std::vector<ConfigDifference> paths;
+            std::ranges::transform(findChangedFiles(before, after), std::back_inserter(paths),
+                                   [](const ChangedFile &file) { return ConfigDifference{file.path}; });
+            return paths;
+        }
         Secrets secrets = m_secrets;
         secrets.findInConfig(before, m_options.schemas, m_application);
         secrets.findInConfig(after, m_options.schemas, m_application);
@@ -261,6 +273,13 @@ private:
         lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
     }
 
+    void appendFiles(std::vector<std::string> &lines, const PatchCombination &group, const DifferingKeys &paths) const
+    {
+        std::vector<ChangedFile> files = findChangedFiles(m_before.values(group), m_after.values(group));
+        std::erase_if(files, [&paths](const ChangedFile &file) { return !paths.keys.contains(file.path); });
+        appendFolderDifferences(lines, files, m_application, m_options);
+    }
+
     [[nodiscard]] std::vector<std::string> describe(const PatchCombination &group, bool isChanged) const
     {
         const bool isSingle = group.size() == 1;
@@ -272,8 +291,11 @@ private:
             return !isChanged || (expected.keys.contains(difference.key) && !written.overlap(difference.key));
         });
         std::vector<std::string> lines;
-        appendDifferences(lines, own);
-        if (isChanged)
+        if (m_after.isFolder())
+            appendFiles(lines, group, DifferingKeys(own));
+        else
+            appendDifferences(lines, own);
+        if (isChanged && !m_after.isFolder())
             appendRespellings(lines, group, reached);
         if (isSingle && m_after.patches.find(group.front()) == nullptr)
             lines.emplace_back("the patch is removed");

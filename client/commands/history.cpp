@@ -9,6 +9,7 @@
 #include "commands/common/options.h"
 #include "commands/historyfilter.h"
 #include "common/api/rollouts/rolloutstate.h"
+#include "common/files/formats/folder.h"
 #include "net/clustertime.h"
 #include "net/historypages.h"
 #include "net/nodes.h"
@@ -165,6 +166,8 @@ std::string HistoryCommand::summarize(const ConfigValue &entry)
     std::size_t count = 0;
     for (; count < keys.size() && summary.size() + keys[count].size() <= maxLength; ++count)
         summary += (count == 0 ? "" : ", ") + keys[count];
+    if (summary.empty() && isFolder(texts->second)) // Without its key, the path of the file is short enough.
+        summary = keys[count++].substr(0, keys.front().find(": "));
     if (summary.empty())
         return event;
     return count == keys.size() ? summary : summary + " and " + std::to_string(keys.size() - count) + " more";

@@ -7,6 +7,7 @@
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "common/files/formats/configfile.h"
+#include "common/files/formats/folder.h"
 #include "common/text/encoding.h"
 #include "common/text/spelling.h"
 #include "net/resourcechanges.h"
@@ -34,6 +35,8 @@ struct SearchHit {
     std::string key; ///< As `nesoi get` takes it; empty for a line of a file
     std::string place; ///< Such as "for eu" or "line 3", if the key does not say enough
     ConfigValue value; ///< With its secrets masked
+    std::size_t line = 0; ///< In its file, from 1. It is 0 if that is unknown.
+    std::string file{}; ///< Its path, if the application is a folder
 };
 
 /// Finds the keys and values of one resource that contain the text.
@@ -64,7 +67,8 @@ private:
     void searchValue(const ConfigValue &value, const std::string &key, const std::string &place);
     void searchLines(const std::string &text, const std::string &masked, const std::string &key,
                      const std::string &place);
-    void searchFile(const ConfigFile &file, const std::vector<ConfigValue> &schemas);
+    void searchFile(const ConfigFile &file, const std::vector<ConfigValue> &schemas, const std::string &path = {});
+    void searchFolder(const ConfigValue &entries, const std::vector<ConfigValue> &schemas, const std::string &place);
 
     const SearchOptions &m_options;
     std::string m_path;
@@ -87,15 +91,22 @@ void ResourceSearch::searchApplication(const ConfigValue &document, const std::v
     const std::size_t earlierHits = m_hits.size();
     const std::optional<EffectiveFile> effective = effectiveFile(document);
     const bool isText = effective && effective->file.format == ConfigFormat::Text;
-    if (!isText)
+    if (isFolder(document))
+        searchFolder(document.at("config"), schemas, {});
+    else if (!isText)
         searchValue(document.at("config"), {}, {});
     if (effective && hasFileMarker(document.at("config_file")) && m_hits.size() == earlierHits)
         searchFile(effective->file, schemas); // Otherwise each value would be found twice.
     for (const ConfigValue &field : document.children) {
         if (field.key == "for" && field.type == ConfigValue::Type::Object) {
-            for (const ConfigValue &patch : field.children)
-                searchValue(patch, {}, "for " + patch.key);
-        } else if (field.key != "config" && field.key != spellingMember && !hasFileMarker(field)) {
+            for (const ConfigValue &patch : field.children) {
+                if (isFolder(document))
+                    searchFolder(patch, schemas, "for " + patch.key + ", ");
+                else
+                    searchValue(patch, {}, "for " + patch.key);
+            }
+        } else if (field.key != "config" && field.key != spellingMember && !hasFileMarker(field)
+                   && (field.key != "config_file" || !isFolder(document))) {
             searchValue(field, keyOfMember({}, m_secrets.maskedKey(field), false), "of the document");
         }
     }
@@ -130,7 +141,7 @@ void ResourceSearch::searchValue(const ConfigValue &value, const std::string &ke
     if (!isKeyFound && !isSecret && value.text.find('\n') != std::string::npos)
         searchLines(value.text, shown.text, key, place.empty() ? "" : place + ", ");
     else
-        m_hits.push_back({m_path, key, place, std::move(shown)});
+        m_hits.push_back({m_path, key, place, std::move(shown), value.line});
 }
 
 /// masked: has the same lines as the text.
@@ -142,19 +153,45 @@ void ResourceSearch::searchLines(const std::string &text, const std::string &mas
     for (std::size_t i = 0; i < lines.size(); ++i) {
         if (matches(lines[i]))
             m_hits.push_back({m_path, key, place + "line " + std::to_string(i + 1),
-                              jsonString(i < shown.size() ? shown[i] : std::string(secretMask))});
+                              jsonString(i < shown.size() ? shown[i] : std::string(secretMask)),
+                              key.empty() ? i + 1 : 0});
     }
 }
 
-void ResourceSearch::searchFile(const ConfigFile &file, const std::vector<ConfigValue> &schemas)
+void ResourceSearch::searchFile(const ConfigFile &file, const std::vector<ConfigValue> &schemas,
+                                const std::string &path)
 {
-    if (m_options.showsSecrets)
+    if (m_options.showsSecrets || !matches(file.text))
         return searchLines(file.text, file.text, {}, {});
     const auto values = parseConfig(file.format, file.text); // Only these know their lines.
     Secrets secrets;
     if (values)
-        secrets.findInConfig(*values, schemas, nameInPath(m_path));
+        secrets.findInConfig(*values, schemas, nameInPath(m_path), path);
     searchLines(file.text, secrets.maskedFile(file.text, values ? &*values : nullptr, schemas), {}, {});
+}
+
+/// Searches the lines of each file, or else its keys, or else its path. place: stands before the path.
+void ResourceSearch::searchFolder(const ConfigValue &entries, const std::vector<ConfigValue> &schemas,
+                                  const std::string &place)
+{
+    for (const ConfigValue &entry : entries.children) {
+        std::vector<SearchHit> hits;
+        ResourceSearch search(m_options, m_path, hits);
+        const ConfigFile file = fileOfEntry(entry).value_or(ConfigFile{ConfigFormat::Text});
+        search.searchFile(file, schemas, entry.key);
+        if (const auto values = parseConfig(file.format, file.text); values && hits.empty()) {
+            if (!m_options.showsSecrets)
+                search.m_secrets.findInConfig(*values, schemas, nameInPath(m_path), entry.key);
+            search.searchValue(*values, {}, {});
+        }
+        if (hits.empty() && matches(entry.key))
+            hits.push_back({m_path, {}, {}, entry.type == ConfigValue::Type::Null ? ConfigValue() : jsonString({})});
+        for (SearchHit &hit : hits) {
+            hit.file = entry.key;
+            hit.place = place + hit.file + (hit.line > 0 ? ", line " + std::to_string(hit.line) : "");
+            m_hits.push_back(std::move(hit));
+        }
+    }
 }
 
 /// Returns the texts that a node must look for. It sees only JSON, where server.port may be the key "port".
@@ -163,6 +200,8 @@ std::vector<std::string> queriesFor(const std::string &text)
     std::vector<std::string> queries{text};
     for (std::size_t dot = text.find('.'); dot < text.size() - 1; dot = text.find('.', dot + 1))
         queries.push_back('"' + text.substr(dot + 1));
+    if (queries.size() > 1) // The keys of a folder's files are not in its JSON.
+        queries.emplace_back(R"("nesoi_folder")");
     return queries;
 }
 
@@ -212,6 +251,10 @@ void printHitsAsJson(const std::vector<SearchHit> &hits)
         JsonMembers fields{{"path", jsonString(hit.path)}, {"key", jsonString(hit.key)}, {"value", hit.value}};
         if (!hit.place.empty())
             fields["place"] = jsonString(hit.place);
+        if (!hit.file.empty())
+            fields["file"] = jsonString(hit.file);
+        if (!hit.file.empty() && hit.line > 0)
+            fields["line"] = jsonNumber(hit.line);
         list.children.push_back(jsonObject(fields));
     }
     printBody(printIndented(list));

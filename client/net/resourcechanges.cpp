@@ -6,8 +6,10 @@
 #include "base/document.h"
 #include "base/output.h"
 #include "base/pins.h"
+#include "common/files/differences/changedkeys.h"
 #include "common/files/differences/filecomparison.h"
 #include "common/files/formats/configfile.h"
+#include "common/files/formats/folder.h"
 #include "net/instancelist.h"
 
 #include <algorithm>
@@ -132,8 +134,11 @@ std::vector<std::string> ResourceChanges::changedKeys(const ConfigValue &before,
     ConfigValue first = withoutAddedMembers(m_path, before);
     ConfigValue second = withoutAddedMembers(m_path, after);
     const bool isApplication = matchesPath(m_path, {"/app/*"});
+    const bool hasFolder = isApplication && isFolder(first) && isFolder(second);
     Secrets secrets;
     for (ConfigValue *document : {&first, &second}) {
+        if (hasFolder)
+            document->remove("config");
         std::erase_if(document->children, isPinsMember);
         if (!m_options.showsSecrets && isApplication)
             secrets.findInApplication(*document, m_options.schemas);
@@ -149,6 +154,11 @@ std::vector<std::string> ResourceChanges::changedKeys(const ConfigValue &before,
         key.erase(0, key.starts_with("config.") ? key.find('.') + 1 : 0);
     for (const std::string &line : describePinChanges(before, after))
         keys.push_back(line.substr(0, line.find(':')));
+    if (hasFolder) {
+        const ChangedKeys ofFiles
+            = findChangedKeys(findChangedFiles(folderEntriesOf(before), folderEntriesOf(after)), m_options.schemas);
+        keys.insert(keys.begin(), ofFiles.names.begin(), ofFiles.names.end());
+    }
     if (!hasOtherFile || isText)
         return keys;
     const ConfigComparison comparison = compareConfigs(first, second, false, {});

@@ -34,6 +34,7 @@ public:
     /// Returns the options for a comparison. The first call warns if they mask all values.
     [[nodiscard]] const DifferenceOptions &options() const;
     /// Returns the keys whose values differ, such as "pool.max". Those of an application are relative to `config`.
+    /// Those of a folder begin with a path, as in "db.yaml: pool.max".
     [[nodiscard]] std::vector<std::string> changedKeys(const ConfigValue &before, const ConfigValue &after) const;
 
 private:

@@ -46,6 +46,17 @@ public:
         }
     }
 
+    /// values: those of a file of a folder. A missing file is a JSON null.
+    void compareFile(const std::string &path, const Pair &values)
+    {
+        const std::size_t count = found.names.size();
+        m_prefix = path + ": ";
+        if (!m_secrets.contains(*values[0]) && !m_secrets.contains(*values[1]))
+            compareChildren(values);
+        if (found.names.size() == count)
+            addName(path);
+    }
+
     ChangedKeys found;
 
 private:
@@ -67,18 +78,23 @@ private:
     {
         const auto isSecret = [this](const ConfigValue *value) { return value && m_secrets.contains(*value); };
         m_key += segment;
-        if (std::ranges::any_of(values, hasKeys) && std::ranges::none_of(values, isSecret)) {
+        if (std::ranges::any_of(values, hasKeys) && std::ranges::none_of(values, isSecret))
             compareChildren(values);
-        } else {
-            m_bytes += m_key.size();
-            found.isCut = m_bytes > maxBytes;
-            if (!found.isCut)
-                found.names.push_back(m_key);
-        }
+        else
+            addName(m_prefix + m_key);
         m_key.resize(m_key.size() - segment.size());
     }
 
+    void addName(std::string name)
+    {
+        m_bytes += name.size();
+        found.isCut = m_bytes > maxBytes;
+        if (!found.isCut)
+            found.names.push_back(std::move(name));
+    }
+
     const Secrets &m_secrets;
+    std::string m_prefix; ///< Names the file, if it is in a folder
     std::string m_key; ///< Of the values that are being compared
     std::size_t m_bytes = 0;
 };
@@ -88,7 +104,9 @@ std::string delimitedKey(std::string_view key)
 {
     std::string text = ".";
     for (const char c : key) {
-        if (c != ']')
+        if (c == ' ' && text.ends_with(':'))
+            text.back() = '.';
+        else if (c != ']')
             text += c == '[' ? '.' : c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
     }
     return text.ends_with('.') ? text : text + '.';
@@ -100,6 +118,27 @@ ChangedKeys findChangedKeys(const ConfigValue &before, const ConfigValue &after,
 {
     ChangedKeyFinder finder(secrets);
     finder.compareChildren({&before, &after});
+    return std::move(finder.found);
+}
+
+ChangedKeys findChangedKeys(const std::vector<ChangedFile> &files, std::span<const ConfigValue> schemas)
+{
+    const auto valuesOf = [](const std::optional<ConfigFile> &file) {
+        if (!file)
+            return ConfigValue();
+        auto values = parseConfig(file->format, file->text);
+        return values ? *std::move(values) : ConfigValue();
+    };
+    Secrets secrets;
+    ChangedKeyFinder finder(secrets);
+    for (auto file = files.begin(); file != files.end() && !finder.found.isCut; ++file) {
+        const ConfigValue before = valuesOf(file->before);
+        const ConfigValue after = valuesOf(file->after);
+        secrets = {};
+        secrets.findInConfig(before, schemas, {}, file->path);
+        secrets.findInConfig(after, schemas, {}, file->path);
+        finder.compareFile(file->path, {&before, &after});
+    }
     return std::move(finder.found);
 }
 

@@ -3,9 +3,11 @@
 
 #pragma once
 
+#include "common/files/differences/filecomparison.h"
 #include "common/files/masking/secrets.h"
 #include "common/values/value.h"
 
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,8 +26,12 @@ struct ChangedKeys {
 /// before, after: objects. secrets: those of both.
 [[nodiscard]] ChangedKeys findChangedKeys(const ConfigValue &before, const ConfigValue &after, const Secrets &secrets);
 
+/// Does the same for the files of a folder, with keys such as "db.yaml: pool.max". If no key of a file differs, its
+/// path stands alone.
+[[nodiscard]] ChangedKeys findChangedKeys(const std::vector<ChangedFile> &files, std::span<const ConfigValue> schemas);
+
 /// Returns whether a changed key is one that a user looks for. "billing.vat" is found by "vat", by "Billing", and by
-/// "billing.vat.rate", but not by "bill".
+/// "billing.vat.rate", but not by "bill". The path of a file is a part of its keys.
 [[nodiscard]] bool isKeyWanted(std::string_view changed, std::string_view wanted);
 
 } // namespace nesoi

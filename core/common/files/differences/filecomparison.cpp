@@ -4,11 +4,13 @@
 #include "common/files/differences/filecomparison.h"
 
 #include "common/files/differences/itemchanges.h"
+#include "common/files/formats/folder.h"
 #include "common/files/formats/outline.h"
 #include "common/files/formats/sourcedetails.h"
 #include "common/text/linenumbers.h"
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -124,6 +126,14 @@ FileComparison compareFormsOfFiles(const ConfigFile &before, const ConfigFile &a
                 && before.text.ends_with('\n') != after.text.ends_with('\n')};
 }
 
+std::optional<ConfigFile> comparedFileOf(const ConfigValue *entry)
+{
+    std::optional<ConfigFile> file = entry ? fileOfEntry(*entry) : std::nullopt;
+    if (entry && !file)
+        return ConfigFile{.text = printIndented(*entry)};
+    return file;
+}
+
 } // namespace
 
 FileComparison compareFiles(const ConfigFile *before, const ConfigFile *after, const FileMasking *masking)
@@ -136,7 +146,7 @@ FileComparison compareFiles(const ConfigFile *before, const ConfigFile *after, c
     Secrets found = masking ? masking->known : Secrets();
     for (const ConfigValue *values : {old.values(), next.values()}) {
         if (values && masking)
-            found.findInConfig(*values, masking->schemas, masking->application);
+            found.findInConfig(*values, masking->schemas, masking->application, masking->path);
     }
     const Secrets *secrets = masking ? &found : nullptr;
     const bool hasMixedEnds = lineEndsOf(old.text()) == LineEnds::Mixed || lineEndsOf(next.text()) == LineEnds::Mixed;
@@ -174,19 +184,43 @@ FileComparison compareFiles(const ConfigFile *before, const ConfigFile *after, c
     return result;
 }
 
+const ConfigValue &folderEntriesOf(const ConfigValue &document)
+{
+    static const ConfigValue none;
+    const ConfigValue &config = document.at("config");
+    return isFolder(document) && config.type == ConfigValue::Type::Object ? config : none;
+}
+
+std::vector<ChangedFile> findChangedFiles(const ConfigValue &before, const ConfigValue &after)
+{
+    std::map<std::string_view, std::pair<const ConfigValue *, const ConfigValue *>> entries;
+    for (const ConfigValue &entry : before.children)
+        entries[entry.key].first = &entry;
+    for (const ConfigValue &entry : after.children)
+        entries[entry.key].second = &entry;
+    std::vector<ChangedFile> files;
+    for (const auto &[path, pair] : entries) {
+        ChangedFile file{std::string(path), comparedFileOf(pair.first), comparedFileOf(pair.second)};
+        if (file.before != file.after)
+            files.push_back(std::move(file));
+    }
+    return files;
+}
+
 ConfigComparison compareConfigs(const ConfigValue &before, const ConfigValue &after, bool masksSecrets,
                                 std::span<const ConfigValue> schemas)
 {
-    ConfigComparison result;
+    ConfigComparison result{.folder = findChangedFiles(folderEntriesOf(before), folderEntriesOf(after))};
     FileMasking masking{.schemas = schemas};
     for (const auto &[document, file] : {std::pair(&before, &result.before), std::pair(&after, &result.after)}) {
-        std::optional<EffectiveFile> effective = effectiveFile(*document);
+        if (masksSecrets)
+            masking.known.findInApplication(*document, schemas);
+        const bool hasEntries = folderEntriesOf(*document).type == ConfigValue::Type::Object;
+        std::optional<EffectiveFile> effective = hasEntries ? std::nullopt : effectiveFile(*document);
         if (!effective)
             continue;
         result.hasContradiction = result.hasContradiction || contradictsConfig(*effective, *document);
         *file = std::move(effective->file);
-        if (masksSecrets)
-            masking.known.findInApplication(*document, schemas);
         if (const ConfigValue *name = document->find("name"))
             masking.application = name->text;
     }

@@ -10,6 +10,7 @@
 
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -41,6 +42,7 @@ struct FileMasking {
     Secrets known{}; ///< Those of the documents that have the files. They are secret in the files, too.
     std::span<const ConfigValue> schemas{};
     std::string_view application{}; ///< Its name. If that is a secret name, a file that is a single string is a secret.
+    std::string_view path{}; ///< Of the file, if it is in a folder
 };
 
 /// Compares the texts of two files. It parses them itself, so it depends neither on `config` nor on a checksum.
@@ -49,11 +51,26 @@ struct FileMasking {
 [[nodiscard]] FileComparison compareFiles(const ConfigFile *before, const ConfigFile *after,
                                           const FileMasking *masking);
 
+/// A file of a folder that was added, removed or changed.
+struct ChangedFile {
+    std::string path;
+    std::optional<ConfigFile> before{};
+    std::optional<ConfigFile> after{};
+};
+
+/// Returns the entries of an application that is a folder. Returns a JSON null for any other document.
+[[nodiscard]] const ConfigValue &folderEntriesOf(const ConfigValue &document);
+
+/// Returns the files that differ between the entries of two folders or patches, in the order of their paths. It parses
+/// none of them. A value that is no entry counts as a file with its JSON.
+[[nodiscard]] std::vector<ChangedFile> findChangedFiles(const ConfigValue &before, const ConfigValue &after);
+
 /// All that differs between the configurations of two documents of an application.
 struct ConfigComparison {
-    std::optional<ConfigFile> before{}; ///< The effectiveFile()
+    std::optional<ConfigFile> before{}; ///< The effectiveFile(), unless it is a folder
     std::optional<ConfigFile> after{};
     FileComparison files{};
+    std::vector<ChangedFile> folder{}; ///< Each of them still needs compareFiles().
     bool hasContradiction = false; ///< One of the two files contradictsConfig().
     std::vector<ConfigDifference> config{}; ///< Those of `config`, if there is a contradiction
 };

@@ -3,6 +3,7 @@
 
 #include "common/files/masking/secrets.h"
 
+#include "common/files/formats/folder.h"
 #include "common/files/formats/outline.h"
 #include "common/files/formats/parsers.h"
 #include "common/files/masking/secretlines.h"
@@ -356,13 +357,14 @@ std::string Secrets::maskedKey(const ConfigValue &member) const
 }
 
 void Secrets::findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas,
-                           std::string_view application)
+                           std::string_view application, std::string_view path)
 {
     findByName(config);
-    if (config.type == ConfigValue::Type::String && isSecretName(application))
+    if (config.type == ConfigValue::Type::String
+        && (isSecretName(application) || isSecretName(path.substr(path.rfind('/') + 1))))
         add(config);
     for (const ConfigValue &schema : schemas) {
-        for (const ConfigValue *value : findWriteOnlyValues(config, schema))
+        for (const ConfigValue *value : findWriteOnlyValues(config, schema, path))
             add(*value);
     }
 }
@@ -376,11 +378,24 @@ void Secrets::findInApplication(const ConfigValue &document, std::span<const Con
     for (const ConfigValue &patch : document.at("for").children)
         findInConfig(*patches.emplace_back(&patch), schemas);
     findByPlace(*this, document.at("config"), patches);
+    if (isFolder(document)) {
+        addTextsOfFiles(document.at("config"));
+        for (const ConfigValue *patch : patches)
+            addTextsOfFiles(*patch);
+    }
     const MemberIndex patchesByName(document.at("for"));
     for (const ConfigValue &spelling : document.at(spellingMember).children) { // It repeats the values of its patch.
         const ConfigValue *patch = patchesByName.find(spelling.key);
         if (!patch || !haveSameValues(masked(*patch), *patch))
             add(spelling);
+    }
+}
+
+void Secrets::addTextsOfFiles(const ConfigValue &entries)
+{
+    for (const ConfigValue &entry : entries.children) {
+        if (entry.type != ConfigValue::Type::Null)
+            add(entry.find("text") ? entry.at("text") : entry);
     }
 }
 

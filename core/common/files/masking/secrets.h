@@ -36,9 +36,11 @@ class Secrets
 public:
     /// Finds the secrets of a configuration: by their names, and by `writeOnly` in its JSON Schemas.
     /// application: its name. If that is a secret name, a configuration that is a string is a secret.
+    /// path: if the configuration is a file of a folder. The file's name counts like that of the application.
     void findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas = {},
-                      std::string_view application = {});
+                      std::string_view application = {}, std::string_view path = {});
     /// Finds the secrets of an application: in its configuration, in the patches of `for`, and in its other members.
+    /// The text of each file of a folder is a secret here, because only its parsed values tell which parts are.
     void findInApplication(const ConfigValue &document, std::span<const ConfigValue> schemas);
     /// Finds the values, such as `default`, that a JSON Schema has for secrets.
     void findInSchema(const ConfigValue &schema);
@@ -69,6 +71,7 @@ private:
     [[nodiscard]] std::string maskedLines(std::string_view text, const ConfigValue *values,
                                           std::span<const ConfigValue> schemas, const SourceEntry *outline) const;
     void findByName(const ConfigValue &value);
+    void addTextsOfFiles(const ConfigValue &entries);
     void findValuesInSchema(const ConfigValue &schema, bool describesSecret);
 
     std::unordered_set<const ConfigValue *> m_values;

@@ -29,14 +29,18 @@ public:
         scan(schema);
     }
 
-    std::vector<const ConfigValue *> run(const ConfigValue &config) &&
+    std::vector<const ConfigValue *> run(const ConfigValue &config, std::string_view path) &&
     {
         if (m_marked.empty())
             return {};
-        visit(config, {&m_root});
+        Subschemas start{&m_root};
+        for (const ConfigValue *schema : expanded(path.empty() ? Subschemas() : start))
+            addForMember(start, *schema, path);
+        start.erase(nullptr);
+        visit(config, start);
         // The schema may apply to each document of a YAML file.
         for (std::size_t i = 0; config.type == ConfigValue::Type::Array && i < config.children.size(); ++i)
-            visit(config.children[i], {&m_root});
+            visit(config.children[i], start);
         return std::move(m_found);
     }
 
@@ -161,9 +165,10 @@ private:
 
 } // namespace
 
-std::vector<const ConfigValue *> findWriteOnlyValues(const ConfigValue &config, const ConfigValue &schema)
+std::vector<const ConfigValue *> findWriteOnlyValues(const ConfigValue &config, const ConfigValue &schema,
+                                                     std::string_view path)
 {
-    return WriteOnlySearch(schema).run(config);
+    return WriteOnlySearch(schema).run(config, path);
 }
 
 } // namespace nesoi

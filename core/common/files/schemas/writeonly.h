@@ -5,6 +5,7 @@
 
 #include "common/values/value.h"
 
+#include <string_view>
 #include <vector>
 
 namespace nesoi
@@ -14,7 +15,9 @@ namespace nesoi
 ///
 /// Nothing is validated, so that this also works for a configuration that violates the schema. Instead, each branch of
 /// `anyOf`, `oneOf` and `if` counts, and each pattern of `patternProperties` matches every member.
-[[nodiscard]] std::vector<const ConfigValue *> findWriteOnlyValues(const ConfigValue &config,
-                                                                   const ConfigValue &schema);
+///
+/// path: if the configuration is a file of a folder. What the schema has for this member then applies to it, too.
+[[nodiscard]] std::vector<const ConfigValue *> findWriteOnlyValues(const ConfigValue &config, const ConfigValue &schema,
+                                                                   std::string_view path = {});
 
 } // namespace nesoi
