@@ -5,6 +5,7 @@
 
 #include "common/files/differences/difference.h"
 #include "common/files/differences/filecomparison.h"
+#include "common/files/formats/folder.h"
 #include "common/files/formats/format.h"
 #include "resource/jsonshape.h"
 #include "rollout/records/proposal.h"
@@ -69,6 +70,7 @@ qint64 bytesToCompare(std::initializer_list<QByteArrayView> texts)
 
 /// Returns the keys that differ between the files of two texts of an application. A secret counts as one key. Returns
 /// none if one of them may be a part of a value, if they do not tell the whole change, or if the texts are too large.
+/// Of a folder, it returns the paths of the files that differ.
 std::set<QByteArray> changedKeys(const Store &store, const ResourcePath &path, QByteArrayView before,
                                  QByteArrayView after, qint64 maxBytes)
 {
@@ -79,6 +81,12 @@ std::set<QByteArray> changedKeys(const Store &store, const ResourcePath &path, Q
     const std::vector<ConfigValue> schemas(schema ? 1 : 0, parse(textIfLive(schema)));
     const ConfigValue oldDocument = parse(before);
     const ConfigValue newDocument = parse(after);
+    std::set<QByteArray> keys;
+    if (isFolder(oldDocument) || isFolder(newDocument)) {
+        for (const ChangedFile &file : findChangedFiles(folderEntriesOf(oldDocument), folderEntriesOf(newDocument)))
+            keys.insert(toByteArray(file.path));
+        return keys;
+    }
     const ConfigValue *oldConfig = oldDocument.find("config");
     const ConfigValue *newConfig = newDocument.find("config");
     // This comparison masks nothing, because a mask would hide that a value is empty.
@@ -87,7 +95,6 @@ std::set<QByteArray> changedKeys(const Store &store, const ResourcePath &path, Q
     const ConfigComparison comparison = compareConfigs(oldDocument, newDocument, true, schemas);
     if (comparison.hasContradiction || (!comparison.files.lines.empty() && newDocument.find("config_file")))
         return {};
-    std::set<QByteArray> keys;
     for (const ConfigDifference &difference : comparison.files.values) {
         if (!difference.key.empty())
             keys.insert(toByteArray(difference.key));

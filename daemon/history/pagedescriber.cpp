@@ -6,7 +6,9 @@
 #include "common/api/rollouts/rolloutrecord.h"
 #include "common/files/differences/changedkeys.h"
 #include "common/files/formats/configfile.h"
+#include "common/files/formats/folder.h"
 #include "common/files/formats/format.h"
+#include "common/files/formats/parsingcost.h"
 #include "history/historyaccess.h"
 #include "resource/canonicaljson.h"
 #include "resource/jsonshape.h"
@@ -184,6 +186,8 @@ QJsonObject PageDescriber::describeKeys(const ResourcePath &path, Text before, T
     const bool isApplication = path.kind() == ResourceKind::Application;
     const std::vector<ConfigValue> schemas
         = isApplication && before && after ? readSchemas(path) : std::vector<ConfigValue>();
+    const std::vector<ChangedFile> files
+        = isApplication && before && after ? takeChangedFiles(*before, *after) : std::vector<ChangedFile>();
     if (!before || !after || m_lacksMemory) // Without one of the schemas, a key might show a secret.
         return {{u"keys"_s, QJsonArray()}, {u"keys_incomplete"_s, true}};
     Secrets secrets;
@@ -199,16 +203,52 @@ QJsonObject PageDescriber::describeKeys(const ResourcePath &path, Text before, T
             secrets.findInApplication(*document, schemas);
     }
     const ChangedKeys changed = findChangedKeys(*before, *after, secrets);
+    const ChangedKeys ofFiles = findChangedKeys(files, schemas);
     QJsonArray keys;
+    for (const std::string &name : ofFiles.names) {
+        keys.append(QString::fromStdString(name));
+        m_bytes += std::ssize(name);
+    }
     for (const std::string &name : changed.names) {
+        if (!files.empty() && name == "config_file.nesoi_folder")
+            continue;
         const bool isInConfig = isApplication && name.starts_with("config.");
         keys.append(QString::fromStdString(name.substr(isInConfig ? name.find('.') + 1 : 0)));
         m_bytes += std::ssize(name);
     }
     QJsonObject details{{u"keys"_s, keys}};
-    if (changed.isCut)
+    if (changed.isCut || ofFiles.isCut)
         details[u"keys_incomplete"_s] = true;
     return details;
+}
+
+/// Removes the entries from the documents of a folder. Returns the files that differ, and reserves what parsing needs.
+std::vector<ChangedFile> PageDescriber::takeChangedFiles(ConfigValue &before, ConfigValue &after)
+{
+    if (!isFolder(before) && !isFolder(after))
+        return {};
+    reserve(m_valueBytes); // For the copies of the files
+    if (m_lacksMemory)
+        return {};
+    const auto costOf = [](const std::optional<ConfigFile> &file) {
+        return file ? parsingCostOfFile(file->format, file->text, {}) : 0;
+    };
+    std::vector<ChangedFile> files = findChangedFiles(folderEntriesOf(before), folderEntriesOf(after));
+    qint64 bytes = 0;
+    for (const ChangedFile &file : files) // They are parsed in turn.
+        bytes = std::max<qint64>(bytes, costOf(file.before) + costOf(file.after));
+    reserve(bytes);
+    for (ConfigValue *document : {&before, &after}) {
+        if (isFolder(*document))
+            document->remove("config");
+    }
+    return files;
+}
+
+void PageDescriber::reserve(qint64 bytes)
+{
+    m_valueBytes += bytes;
+    m_lacksMemory = m_lacksMemory || m_reservation.growTo(m_valueBytes).has_value();
 }
 
 /// Returns the latest schemas of an application. What an earlier one has marked as a secret is still one.
@@ -246,8 +286,7 @@ RecordPointer PageDescriber::readRecord(const VersionName &name)
 
 PageDescriber::Text PageDescriber::parse(QByteArrayView text)
 {
-    m_valueBytes += JsonShape::of(text).treeBytes();
-    m_lacksMemory = m_lacksMemory || m_reservation.growTo(m_valueBytes).has_value();
+    reserve(JsonShape::of(text).treeBytes());
     if (m_lacksMemory)
         return std::nullopt;
     ParseLimits limits;

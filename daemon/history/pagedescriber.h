@@ -19,6 +19,7 @@ namespace nesoi
 {
 
 class HistoryAccess;
+struct ChangedFile;
 
 /// Adds to a page of versions what only their texts tell: the changed keys, and the outcomes of rollouts. Of each
 /// rollout, only the last state stays in the page. To bound the work, it ends the page after some megabytes of text.
@@ -47,6 +48,8 @@ private:
     [[nodiscard]] Text read(const ResourcePath &path, const std::optional<RecordVersion> &version);
     [[nodiscard]] RecordPointer readRecord(const VersionName &name);
     [[nodiscard]] Text parse(QByteArrayView text);
+    [[nodiscard]] std::vector<ChangedFile> takeChangedFiles(ConfigValue &before, ConfigValue &after);
+    void reserve(qint64 bytes); ///< For the present version. Sets m_lacksMemory if there is no room.
 
     HistoryAccess &m_access;
     const HistoryQuery m_query;

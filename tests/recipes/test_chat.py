@@ -71,6 +71,15 @@ class Chat(RecipeTest):
         node.put("/srv/shop/web1", host | {"refused": {SHOP: refusal}})
         eventually("it is taken back", lambda: node.get(f"{SHOP}/rollout")["state"] == "taken-back")
 
+    def test_a_message_names_the_changed_files_of_a_folder(self):
+        node = self.start_leader()
+        folder = {"config_file": {"nesoi_folder": 1}}
+        node.put(SHOP, folder | {"config": {"a.conf": "a\n", "db.yaml": "password: one", "gone.conf": ""}})
+        self.register(node, SHOP, ["slack"])
+        node.put(SHOP, folder | {"config": {"a.conf": "a\n", "db.yaml": "password: two", "sites/b.conf": "b\n"}})
+        self.await_text("sites/b.conf")
+        self.assertRegex(self.text(), r"/app/shop\W+db.yaml\W+gone.conf\W+sites/b.conf")
+
     @needs("curl")
     def test_the_recipe_with_a_node_down(self):
         down, *nodes = self.start_cluster()

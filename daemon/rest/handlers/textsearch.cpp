@@ -3,8 +3,10 @@
 
 #include "rest/handlers/textsearch.h"
 
+#include "common/files/formats/format.h"
 #include "common/text/encoding.h"
 #include "resource/canonicaljson.h"
+#include "resource/folderchecks.h"
 
 #include <QJsonObject>
 
@@ -47,6 +49,41 @@ QByteArrayView lineAt(QByteArrayView text, qsizetype begin)
 qsizetype lineBegin(QByteArrayView text, qsizetype place)
 {
     return text.first(place).lastIndexOf('\n') + 1;
+}
+
+/// Returns the keys of a line of canonical JSON, from the top level down to its own.
+QStringList keysOfLine(QByteArrayView text, qsizetype begin)
+{
+    QStringList keys;
+    for (qsizetype depth = text.size(); begin > 0 && depth > 2; begin = lineBegin(text, begin - 1)) {
+        const QByteArrayView line = lineAt(text, begin);
+        const qsizetype quote = line.indexOf('"');
+        if (quote < 0 || quote >= depth)
+            continue;
+        depth = quote;
+        qsizetype end = quote + 1;
+        while (end < line.size() - 1 && line[end] != '"')
+            end += line[end] == '\\' ? 2 : 1;
+        keys.prepend(QString::fromStdString(parseJsonOrNull(asStd(line).substr(0, size_t(end) + 1)).text));
+    }
+    return keys;
+}
+
+/// Adds the file of a folder that has this place of its document, and the line in that file.
+void addPlaceInFolder(QJsonObject &match, QByteArrayView text, qsizetype place)
+{
+    const qsizetype begin = lineBegin(text, place);
+    const QStringList keys = keysOfLine(text, begin);
+    const qsizetype level = keys.value(0) == u"for"_s ? 2 : 1;
+    if (keys.size() <= level || (level == 1 && keys.first() != u"config"_s))
+        return;
+    qsizetype line = 1;
+    for (qsizetype at = begin; at < place; ++at) {
+        if (text[at] == '\\' && text[++at] == 'n')
+            ++line;
+    }
+    match[u"file"_s] = keys[level];
+    match[u"file_line"_s] = line;
 }
 
 } // namespace
@@ -110,11 +147,13 @@ FoundLines TextSearch::findIn(QByteArrayView text) const
             const QByteArrayView before = begin > 0 ? lineAt(text, lineBegin(text, begin - 1)) : QByteArrayView();
             const QByteArrayView after = end < text.size() ? lineAt(text, end + 1) : QByteArrayView();
             const qsizetype inLine = place - begin;
-            found.first.append(
-                QJsonObject{{u"after"_s, partOf(after, 0, 2 * shownAround)},
-                            {u"before"_s, partOf(before, 0, 2 * shownAround)},
-                            {u"line"_s, number},
-                            {u"text"_s, partOf(line, inLine - shownAround, inLine + m_size + shownAround)}});
+            QJsonObject match{{u"after"_s, partOf(after, 0, 2 * shownAround)},
+                              {u"before"_s, partOf(before, 0, 2 * shownAround)},
+                              {u"line"_s, number},
+                              {u"text"_s, partOf(line, inLine - shownAround, inLine + m_size + shownAround)}};
+            if (isFolderText(text))
+                addPlaceInFolder(match, text, place);
+            found.first.append(match);
         }
         place = findNext(end);
     }
