@@ -163,6 +163,7 @@ void ConfigEditor::readDocument(bool isOtherFile)
     const bool isStoredVersion = !m_document.pane().isUndoAvailable() && !m_document.pane().isRedoAvailable();
     std::optional<ConfigFile> file = configFileOf(m_known);
     m_hasOwnMember = !file && m_known.contains("\n  \"config_file\": ");
+    m_showsFolder = m_hasOwnMember && m_known.contains("\"nesoi_folder\"");
     m_isMismatch = (isStoredVersion || m_isMismatch) && hasFileMismatch(m_known);
     if (m_isMismatch)
         file.reset();

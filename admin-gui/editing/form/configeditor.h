@@ -38,6 +38,7 @@ public:
 
     [[nodiscard]] JsonEditor &json() const { return *m_json; }
     [[nodiscard]] PatchBar &patchBar() const { return *m_patchBar; }
+    [[nodiscard]] bool showsFolder() const { return m_showsFolder; } ///< As the JSON of its entries
     void showSharedFile(); ///< Shows the file for all instances.
     [[nodiscard]] bool holdsText() const { return !m_patchEdit.problem.isEmpty(); }
     void discardHeldText(); ///< The user can undo this.
@@ -82,6 +83,7 @@ private:
     bool m_isReadable = false; ///< The configuration was found in the document.
     bool m_isMismatch = false; ///< The stored file disagrees with `config`, which counts and is shown.
     bool m_hasOwnMember = false; ///< `config_file` is the user's, so there is no room for a file.
+    bool m_showsFolder = false;
     bool m_isPending = false; ///< The user has typed since the last flush().
     bool m_isBusy = false; ///< This object is changing one of the two texts.
 };

@@ -120,9 +120,11 @@ void DocumentEditor::maskSecrets()
     if (QWidget *box = cornerWidget())
         box->setVisible(mayHaveSecrets
                         && (currentIndex() <= indexOf(m_json) || currentWidget()->findChild<DocumentEditor *>()));
+    const auto isOfFolder = [this] { return m_configuration && m_configuration->showsFolder(); };
     const auto masker = [&](bool isConfiguration) {
-        return m_showsSecrets || !mayHaveSecrets ? std::nullopt
-                                                 : std::optional(EditorMasker{m_path, m_schema, isConfiguration});
+        return m_showsSecrets || !mayHaveSecrets
+            ? std::nullopt
+            : std::optional(EditorMasker{m_path, m_schema, isConfiguration, isOfFolder});
     };
     SecretCover::set(m_json->pane(), masker(false));
     if (m_configuration)

@@ -116,7 +116,9 @@ std::string VersionMasker::maskedFile(const ParsedVersion &version) const
 
 EditorMasker::Outcome EditorMasker::mask(const QByteArray &text, ConfigFormat format) const
 {
-    const std::vector<ConfigValue> schemas = parseMaskingSchemas(schemaText);
+    const bool hasFiles = isConfiguration && isOfFolder && isOfFolder(); // As in a document, each of them is a secret.
+    const std::vector<ConfigValue> schemas
+        = parseMaskingSchemas(hasFiles ? QByteArray(R"({"additionalProperties": {"writeOnly": true}})") : schemaText);
     const ConfigFile file{format, Encoding::Utf8, text.toStdString()};
     const auto source = parseSource(format, file.text);
     Secrets secrets;

@@ -12,6 +12,7 @@
 #include <QByteArray>
 #include <QString>
 
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -43,6 +44,8 @@ struct EditorMasker {
     ResourcePath path = ResourcePath::applications();
     QByteArray schemaText{};
     bool isConfiguration = false; ///< The text is the configuration of an application, and not a whole document.
+    std::function<bool()>
+        isOfFolder{}; ///< Optional. Tells whether the present configuration has the files of a folder.
 
     [[nodiscard]] Outcome mask(const QByteArray &text, ConfigFormat format) const;
 };
