@@ -42,10 +42,9 @@ qint64 costOfRequestBody(const ApiCall &call, const Route &route)
 
 qint64 costOfStoredResource(const ApiCall &call, const Route &route)
 {
-    // The first five reserve by themselves, because they may parse it later. The others parse no stored resource, or
+    // The first three reserve by themselves, because they may parse it later. The others parse no stored resource, or
     // leave that to the SchemaChecker.
-    static constexpr std::array exempt{getResource,      getConsul, patchRecord,  putFolderFile,
-                                       deleteFolderFile, putRecord, deleteRecord, postKeepAlive};
+    static constexpr std::array exempt{getResource, getConsul, patchRecord, putRecord, deleteRecord, postKeepAlive};
     if (!call.resource || std::ranges::count(exempt, route.handler) > 0 || !call.resource->text().startsWith("/app/"))
         return 0;
     const RecordPointer record = call.node.store.find(call.resource->subject());

@@ -107,8 +107,8 @@ Response getRecord(const Store &store, const Read &read)
         response.body = record->shownBody();
         response.entityTag = std::move(tag);
     }
-    if (path.kind()
-        == ResourceKind::Application) // Also on a 404, because clients may subscribe before the resource exists.
+    // Also on a 404, because clients may subscribe before the resource exists.
+    if (path.kind() == ResourceKind::Application && !read.pathInFolder)
         addSubscriptionsLink(response, path, read.baseUrl);
     return response;
 }

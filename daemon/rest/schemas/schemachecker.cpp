@@ -203,13 +203,17 @@ bool SchemaChecker::guardNeedsFullEffort(const Problem &problem)
     return problem == quickCheckNotEnough();
 }
 
+std::optional<Problem> SchemaChecker::runWithinMemory(const SchemaCheck &check)
+{
+    std::optional<Problem> violation;
+    auto refusal = m_memory.runWith(memoryForCheck(check), [&] { violation = run(check, Effort::Full); });
+    return refusal ? refusal : violation;
+}
+
 std::optional<Problem> SchemaChecker::runLater(const QByteArray &lane, const SchemaCheck &check, Done done)
 {
     return m_queue.add(lane, check.text.size(), [this, check, done = std::move(done)](std::optional<Problem> refusal) {
-        std::optional<Problem> violation;
-        if (!refusal)
-            refusal = m_memory.runWith(memoryForCheck(check), [&] { violation = run(check, Effort::Full); });
-        done(refusal ? std::move(refusal) : std::move(violation));
+        done(refusal ? std::move(refusal) : runWithinMemory(check));
     });
 }
 

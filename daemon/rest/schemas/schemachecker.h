@@ -59,6 +59,8 @@ public:
     {
         return result && result->status == 503;
     }
+    /// Runs a check with full effort, as soon as there is memory for it. Only the threads of queue() may call it.
+    [[nodiscard]] std::optional<Problem> runWithinMemory(const SchemaCheck &check);
     /// Runs a check with full effort on another thread, which calls `done`. Returns why it cannot.
     [[nodiscard]] std::optional<Problem> runLater(const QByteArray &lane, const SchemaCheck &check, Done done);
     [[nodiscard]] CheckQueue &queue() { return m_queue; } ///< The queue that runLater() uses.

@@ -7,6 +7,7 @@
 #include "common/files/formats/format.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "resource/application.h"
 #include "rollout/requests/policyrules.h"
 #include "secrets/oldinstances.h"
 #include "secrets/secretkeys.h"
@@ -35,6 +36,9 @@ Result<Document, Problem> pinApplication(const NodeContext &node, Document appli
                                          PinChoice choice)
 {
     choice.hasSecrets = hasSecrets(node);
+    MemoryReservation memory(node.memory);
+    if (auto problem = memory.waitFor(choice.hasSecrets ? memoryToTrySecrets(application.text) : 0))
+        return *std::move(problem);
     auto pinned = pinSecrets(node.store, std::move(application), base, choice);
     const SecretPins pins = pinned ? secretPinsIn(pinned->text) : SecretPins();
     if (pins.empty())
@@ -71,6 +75,13 @@ std::optional<Problem> checkSecretsLevel(const NodeContext &node, QByteArrayView
 bool hasSecrets(const NodeContext &node)
 {
     return !node.secretKeys.get()->isEmpty() || node.store.size().of(ResourceKind::SecretVersion) > 0;
+}
+
+qint64 memoryToTrySecrets(QByteArrayView application)
+{
+    constexpr qint64 parses = 4; // The document, and the file with its outline before and after the change
+    return mayHaveFileMark(application) && mentionsSecrets(application) ? parses * MemoryCost::parsingOf(application)
+                                                                        : 0;
 }
 
 Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values)

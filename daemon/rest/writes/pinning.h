@@ -16,6 +16,8 @@ namespace nesoi
 
 /// Returns false if each reference is ordinary text, because this node has neither a secrets key nor a secret.
 [[nodiscard]] bool hasSecrets(const NodeContext &node);
+/// Returns the memory that it takes to write values for the references into the files of an application.
+[[nodiscard]] qint64 memoryToTrySecrets(QByteArrayView application);
 
 /// values: those of ?pin.
 [[nodiscard]] Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values);

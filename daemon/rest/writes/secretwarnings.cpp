@@ -70,6 +70,9 @@ ApiWarnings warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &acc
 {
     if (application.path.kind() != ResourceKind::Application || !mentionsSecrets(application.text) || !hasSecrets(node))
         return {};
+    MemoryReservation memory(node.memory);
+    if (memory.waitFor(memoryToTrySecrets(application.text))) // Instances warn, too.
+        return {};
     const ConfigValue document = parseJsonOrNull(asStd(application.text));
     auto [lines, isRefusal] = warnOfValuesIn(document, findReadableValues(node, access, secretPinsOf(document)));
     ApiWarnings warnings;

@@ -144,7 +144,7 @@ void WriteEntrance::submitSlowly(WriteRequest write)
 {
     deriveFromLatest(write, m_store);
     const SchemaCheck check = SchemaCheck::of(write.document, m_store, write.hasHiddenCounterpart);
-    const std::optional<Problem> problem = m_checker.run(check, Effort::Full);
+    const std::optional<Problem> problem = m_checker.runWithinMemory(check);
     const bool mayRepeat = (write.derivation || check.isOfSchema()) && (!problem || isViolation(*problem));
     const auto ended = std::make_shared<QSemaphore>();
     if (mayRepeat) {

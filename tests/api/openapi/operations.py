@@ -187,19 +187,20 @@ class OpenNode(ApiTest):
         self.send(409, "PUT", "/app/shop/config", b"{}")
 
     def test_folder(self) -> None:
-        file = "/app/shop/files/a/b.yaml"
+        file, anyway = "/app/shop/files/a/b.yaml", {"If-Match": "*", "If-None-Match": OTHER_TAG}
         self.send(404, "PUT", file, b"a: 1")
         self.send(404, "DELETE", file)
         self.send(201, "PUT", "/app/shop/config?format=folder", {"c": "", "d": ""})
         self.assertEqual(self.send(200, "GET", "/app/shop/config").fields["Nesoi-Format"], "folder")
         self.send(404, "GET", file)
-        self.send(200, "PUT", f"{file}?format=yaml&pin=latest&copies=1", b"a: 010", EMERGENCY | {"If-Match": "*"})
-        tag = self.send(200, "GET", file, fields={"Prefer": "wait=1"}).fields["ETag"]
+        self.send(200, "PUT", f"{file}?format=yaml&pin=latest&copies=1", b"a: 010", EMERGENCY | anyway)
+        tag = self.send(200, "GET", file, fields={"Prefer": "wait=1", "If-Match": "*"}).fields["ETag"]
+        self.send(200, "GET", f"{file}?seen={tag[1:-1]}")
         self.send(304, "GET", file, fields={"If-None-Match": tag})
         self.send(412, "GET", file, fields={"If-Match": OTHER_TAG})
         self.send(412, "PUT", file, b"", {"If-None-Match": tag})
         self.send(412, "DELETE", file, fields={"If-None-Match": tag})
-        self.send(200, "DELETE", f"{file}?pin=latest&copies=1", fields=EMERGENCY | {"If-Match": tag})
+        self.send(200, "DELETE", f"{file}?pin=latest&copies=1", fields=EMERGENCY | anyway)
         self.send(201, "PUT", "/app/shop/schema", {"required": ["c"], "maxProperties": 2})
         self.send(422, "PUT", file, b"")
         self.send(422, "DELETE", "/app/shop/files/c")

@@ -4,7 +4,7 @@
 """Fills a node under a memory limit, asks it for everything, and starts it again. It must never abort.
 
 NESOI_MEMORY_SEED chooses the order of all requests. With 0, the shapes of resources have equal shares. Each other seed
-gives most of the memory to one of them, and 1 to 20 cover all.
+gives most of the memory to one of them, and 1 to 21 cover all.
 """
 
 import contextlib
