@@ -4,12 +4,16 @@
 #include "base/localfolder.h"
 
 #include "base/output.h"
+#include "base/regularfile.h"
 #include "base/workingtree.h"
 
+#include <fcntl.h>
 #include <fnmatch.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
+#include <csignal>
 #include <filesystem>
 #include <map>
 #include <set>
@@ -127,6 +131,20 @@ std::optional<Error> FolderWalk::addEntry(const std::string &path)
     return std::nullopt;
 }
 
+/// Returns errno, or 0.
+int createLocalFile(const std::filesystem::path &path, std::string_view bytes)
+{
+    std::error_code error;
+    std::filesystem::create_directories(path.parent_path(), error);
+    if (error)
+        return error.value();
+    const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    if (file < 0)
+        return errno;
+    const int writeError = writeToDescriptor(file, bytes) ? 0 : errno;
+    return close(file) == 0 ? writeError : errno;
+}
+
 } // namespace
 
 Result<LocalFolder, Error> readLocalFolder(const std::string &path, std::optional<ConfigFormat> format)
@@ -170,6 +188,29 @@ Result<FileOrFolder, Error> readFileOrFolder(const std::string &path, std::optio
     if (folder->files.empty())
         return Error{"The folder " + path + " has no file to store. An application needs at least one."};
     return FileOrFolder{folderOfFiles(folder->files).text, ConfigFormat::Folder};
+}
+
+std::optional<Error> writeLocalFolder(const std::string &path, const FolderFiles &files)
+{
+    const std::filesystem::path top(path);
+    std::error_code error;
+    const bool isNew = std::filesystem::create_directory(top, error);
+    const bool isEmpty = !error && std::filesystem::is_empty(top, error);
+    if (error)
+        return writeProblem(path, error.value());
+    if (!isEmpty)
+        return Error{path + " is not empty, and --into overwrites nothing. Name a new or empty folder."};
+    std::signal(SIGXFSZ, SIG_IGN); // It would end the process before the removal.
+    for (const auto &[name, file] : files) {
+        if (const int cause = createLocalFile(top / name, file.bytes()); cause != 0) {
+            for (const auto &written : files)
+                std::filesystem::remove_all(top / written.first.substr(0, written.first.find('/')), error);
+            if (isNew)
+                std::filesystem::remove(top, error);
+            return writeProblem(top / name, cause);
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace nesoi::client

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-// Reads a folder of the user that becomes one application.
+// The folder of a user that has the files of one application.
 
 namespace nesoi::client
 {
@@ -33,5 +33,9 @@ struct FileOrFolder {
 /// Reads the argument FILE of a command. If that is a folder, it logs the skipped entries, and needs at least one file.
 [[nodiscard]] Result<FileOrFolder, Error> readFileOrFolder(const std::string &path,
                                                            std::optional<ConfigFormat> format = {});
+
+/// Writes files into a new or empty folder. After a failure, it removes what it has created.
+/// Precondition: the files come from filesOfFolder(), which checks their paths.
+[[nodiscard]] std::optional<Error> writeLocalFolder(const std::string &path, const FolderFiles &files);
 
 } // namespace nesoi::client

@@ -5,6 +5,7 @@
 
 #include "common/files/advice/guessformat.h"
 #include "common/files/formats/configfile.h"
+#include "common/files/formats/folder.h"
 #include "common/text/encoding.h"
 
 namespace nesoi::client
@@ -29,7 +30,8 @@ NewFileFormat formatOfNewFile(const std::string &file, std::string_view bytes, c
 {
     if (!isNamelessFile(file) && namesFormat(file))
         return {formatOfFileName(file)};
-    const std::optional<EffectiveFile> present = effectiveFile(current);
+    // One JSON file must not be taken for the entries of a folder.
+    const std::optional<EffectiveFile> present = isFolder(current) ? std::nullopt : effectiveFile(current);
     if (isNamelessFile(file))
         return {present ? present->storedFormat : ConfigFormat::Json};
     if (!present)

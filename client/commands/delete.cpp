@@ -4,6 +4,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
+#include "commands/common/folderfile.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "net/affectedinstances.h"
@@ -159,19 +160,27 @@ Command makeDeleteCommand(CommonOptions &common)
 {
     const auto path = std::make_shared<std::string>();
     const auto onlyExpired = std::make_shared<bool>(false);
+    const auto change = std::make_shared<ChangeOptions>();
+    const auto patchName = std::make_shared<std::string>();
     Command command;
     command.name = "delete";
     command.synonyms = {"del", "deregister", "remove", "rm"};
     command.summary = "Deletes an application, a host or another resource";
-    command.options
-        = {pathArgument(*path, "Such as /app/shop", resourcePatterns()),
-           {"--expired", onlyExpired.get(), "Deletes all expired hosts of the service PATH, including held ones"},
-           reasonOption(common),
-           emergencyOption(common),
-           copiesOption(common)};
+    const std::vector<Option> own{
+        pathArgument(*path, "Such as /app/shop, or /app/web/files/old.conf\nfor one file of a folder",
+                     resourcePatterns()),
+        {"--expired", onlyExpired.get(), "Deletes all expired hosts of the service PATH, including held ones"},
+        filePatchOption(*patchName, *path),
+        dryRunOption(change->isDryRun),
+    };
+    command.options = joinOptions({own, changeOptions(common, *change)});
     command.examples = {{"Delete an application", "nesoi delete /app/shop --reason \"moved to /app/store\""},
+                        {"Remove one file of a folder in steps", "nesoi delete /app/web/files/old.conf --rollout"},
                         {"Remove hosts that are gone for good", "nesoi delete /srv/shop --expired"}};
-    command.check = [path, onlyExpired, &common]() -> std::optional<Error> {
+    command.check = [path, onlyExpired, change, &common]() -> std::optional<Error> {
+        if ((change->isDryRun || change->rollsOut) && !FolderFilePath::parse(*path))
+            return wrongValue("--dry-run and --rollout need a file of a folder, such as /app/web/files/old.conf",
+                              *path);
         if (!*onlyExpired)
             return checkCopies(common, *path);
         std::optional<Error> problem = normalizeResourcePath("delete --expired", *path);
@@ -179,7 +188,9 @@ Command makeDeleteCommand(CommonOptions &common)
             return problem;
         return wrongValue("--expired needs a service, such as /srv/shop", *path);
     };
-    command.run = [path, onlyExpired, &common] {
+    command.run = [path, onlyExpired, change, patchName, &common] {
+        if (const std::optional<FolderFilePath> file = FolderFilePath::parse(*path))
+            return changeFolderFile(common, {.file = *file, .patchName = *patchName}, {}, *change);
         return *onlyExpired ? ExpiredHostDeleter(common).run(*path) : deleteResource(common, *path);
     };
     return command;

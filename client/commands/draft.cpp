@@ -33,6 +33,15 @@ std::optional<Error> writeDraftFile(const fs::path &path, std::string_view text)
     return std::nullopt;
 }
 
+/// A file of a folder keeps its name, by which editors choose its syntax.
+std::string nameOfDraftFile(const std::string &application, std::string_view extension)
+{
+    const std::size_t slash = application.rfind('/');
+    const std::string name
+        = slash == std::string::npos ? application + std::string(extension) : application.substr(slash + 1);
+    return name == draftStateName ? '_' + name : name;
+}
+
 } // namespace
 
 std::optional<Error> Draft::create(std::string_view text)
@@ -43,7 +52,7 @@ std::optional<Error> Draft::create(std::string_view text)
     if (mkdtemp(folder.data()) == nullptr)
         return Error{parent.string() + " cannot be written: " + std::strerror(errno)
                      + ". Set TMPDIR to another folder."};
-    file = fs::path(folder) / (application + std::string(fileExtension(format)));
+    file = fs::path(folder) / nameOfDraftFile(application, fileExtension(format));
     std::optional<Error> problem = writeDraftFile(file, text);
     if (!problem)
         problem = saveState();
@@ -60,10 +69,10 @@ Result<Draft, Error> Draft::open(const std::string &file)
     const fs::path folder = draft.file.parent_path();
     std::ifstream state(folder / draftStateName);
     std::string name;
-    state >> draft.application >> std::quoted(draft.etag) >> name >> draft.isFile;
+    state >> std::quoted(draft.application) >> std::quoted(draft.etag) >> name >> draft.isFile;
     const std::optional<ConfigFormat> format = parseFormat(name);
     if (!folder.filename().string().starts_with(draftFolderPrefix) || !state || !format
-        || draft.file.stem() != draft.application)
+        || draft.file.filename() != nameOfDraftFile(draft.application, draft.file.extension().string()))
         return Error{file + " is not a file that `nesoi edit` has kept. Send other files with `nesoi put`."};
     draft.format = *format;
     return draft;
@@ -72,7 +81,7 @@ Result<Draft, Error> Draft::open(const std::string &file)
 std::optional<Error> Draft::saveState() const
 {
     std::ostringstream state;
-    state << application << ' ' << std::quoted(etag) << ' ' << formatName(format) << ' ' << isFile << '\n';
+    state << std::quoted(application) << ' ' << std::quoted(etag) << ' ' << formatName(format) << ' ' << isFile << '\n';
     return writeDraftFile(file.parent_path() / draftStateName, state.str());
 }
 

@@ -13,7 +13,7 @@ namespace nesoi::client
 
 /// The text that a user edits, in a folder that only this user can read. It stays on disk until remove() is called.
 struct Draft {
-    std::string application;
+    std::string application; ///< Its name. For a file of a folder, a slash and the path of that file follow.
     std::string etag; ///< Of the version on which the text is based; empty for a new application
     ConfigFormat format = ConfigFormat::Json;
     bool isFile = true; ///< False: strict JSON is stored as `config` only.

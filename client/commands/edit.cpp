@@ -5,6 +5,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "commands/common/folderfile.h"
 #include "commands/common/options.h"
 #include "commands/draft.h"
 #include "common/files/formats/configfile.h"
@@ -39,13 +40,15 @@ struct EditOptions : ChangeOptions {
     std::string keptFile; ///< The text of an earlier attempt; may be empty
     std::string application; ///< Follows from the path
     bool isSchema = false; ///< The schema of the application is edited, not its configuration.
+    std::optional<FolderFilePath> inFolder; ///< Follows from the path
 };
 
 std::optional<Error> checkEdit(EditOptions &options)
 {
     const std::string &path = options.path;
-    if (!matchesPath(path, {"/app/*", "/app/*/config", "/app/*/schema"}) || !isName(nameInPath(path))
-        || path.find('?') != std::string::npos)
+    options.inFolder = FolderFilePath::parse(path);
+    if ((!options.inFolder && !matchesPath(path, {"/app/*", "/app/*/config", "/app/*/schema"}))
+        || !isName(nameInPath(path)) || path.find('?') != std::string::npos)
         return wrongValue("edit needs an application, such as /app/shop", path);
     options.application = nameInPath(path);
     options.isSchema = isSchemaPath(path);
@@ -86,7 +89,10 @@ public:
         : m_common(common)
         , m_options(options)
         , m_path("/app/" + options.application + (options.isSchema ? "/schema" : ""))
-        , m_draftName(options.application + (options.isSchema ? ".schema" : ""))
+        , m_draftName(options.application
+                      + (options.inFolder       ? '/' + options.inFolder->name
+                             : options.isSchema ? ".schema"
+                                                : ""))
     {
     }
 
@@ -104,7 +110,9 @@ private:
     [[nodiscard]] bool hasText(const ConfigValue &version, const std::string &text, const ConfigValue *config) const;
     int store(const std::string &text);
     int rollOut(const std::string &text);
+    int submit(const std::string &text);
     void explainConflict();
+    [[nodiscard]] std::string shownPath() const { return m_options.inFolder ? m_options.path : m_path; }
     [[nodiscard]] bool hasFile() const { return m_current.source != EffectiveFile::Source::Config; }
 
     EventLoop m_loop;
@@ -116,6 +124,7 @@ private:
     EffectiveFile m_current; ///< Of m_document
     std::string m_etag; ///< Of m_document; empty if the application does not exist
     Draft m_draft;
+    std::optional<Candidate> m_folder; ///< With the edited text, if that is one of its files
     pid_t m_editor = 0; ///< 0 if it does not run
     int m_signal = 0; ///< The signal that ends this process; 0 if there was none
 };
@@ -140,7 +149,7 @@ int EditCommand::run()
         log(text.error().text);
         code = std::max<int>(code, Failure);
     } else if (code == Success && (isEdited || hasNewFormat)) {
-        code = m_options.rollsOut ? rollOut(*text) : store(*text);
+        code = submit(*text);
     } else if (code == Success) {
         log("Nothing has changed. If your editor is still open, make it wait, as in EDITOR=\"code --wait\".");
     }
@@ -156,7 +165,7 @@ int EditCommand::run()
 std::string EditCommand::resumeCommand() const
 {
     const Nodes &nodes = m_common.nodes;
-    return "nesoi edit " + m_path + (m_options.rollsOut ? " --rollout" : "")
+    return "nesoi edit " + shownPath() + (m_options.rollsOut ? " --rollout" : "")
         + (m_options.returnsAtOnce ? " --no-wait" : "")
         + (m_options.isUrgent ? " --urgent --reason " + quotedForShell(nodes.reason) : "")
         + (nodes.isEmergency ? " --emergency --reason " + quotedForShell(nodes.reason) : "") + " --resume "
@@ -209,6 +218,15 @@ int EditCommand::fetch()
     if (exists && (!current || m_etag.empty()))
         return logUnexpectedResponse("is not an application with an ETag");
     m_current = current.value_or(EffectiveFile());
+    if (const std::optional<FolderFilePath> &file = m_options.inFolder) {
+        if (const std::optional<Error> problem = file->checkApplication(m_document))
+            return logError(problem->text);
+        m_current.file
+            = fileOfEntry(m_document.at("config").at(file->name)).value_or(ConfigFile{formatOfFileName(file->name)});
+    } else if (!m_options.isSchema && isFolder(m_document)) {
+        return logError(m_path + " is a folder with " + listOfFiles(m_document.at("config"))
+                        + ". Name one of its files: nesoi edit " + m_path + "/files/PATH");
+    }
     // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (m_current.source == EffectiveFile::Source::Mismatch)
         log("Warning: `config` and `config_file` disagree. You edit `config`, and the result replaces both.");
@@ -223,7 +241,8 @@ std::optional<Error> EditCommand::prepareDraft()
     if (!draft)
         return draft.error();
     if (draft->application != m_draftName)
-        return Error{m_options.keptFile + " does not belong to " + m_path + ": name the path that you have edited."};
+        return Error{m_options.keptFile + " does not belong to " + shownPath()
+                     + ": name the path that you have edited."};
     m_draft = *draft;
     m_draft.format = parseFormat(m_options.format).value_or(m_draft.format);
     m_draft.isFile = m_draft.isFile || hasFile() || !m_options.format.empty();
@@ -256,7 +275,9 @@ HttpRequest EditCommand::writeRequest(const std::string &text, const ConfigValue
 {
     HttpRequest request;
     request.method = "PUT";
-    if (config == nullptr) {
+    if (m_folder) {
+        request = m_folder->request(false);
+    } else if (config == nullptr) {
         request.url = m_path + (m_options.isSchema ? "" : "/config?format=" + std::string(formatName(m_draft.format)));
         request.body = text;
     } else {
@@ -275,10 +296,30 @@ bool EditCommand::hasText(const ConfigValue &version, const std::string &text, c
 {
     if (m_options.isSchema)
         return haveSameValues(version, parseResponse(text));
+    if (m_folder)
+        return hasCandidate(version, *m_folder);
     const std::optional<EffectiveFile> stored = effectiveFile(version);
     if (stored && stored->source == EffectiveFile::Source::File)
         return config == nullptr && stored->file.format == m_draft.format && stored->file.bytes() == text;
     return config != nullptr && haveSameValues(version.at("config"), *config);
+}
+
+int EditCommand::submit(const std::string &text)
+{
+    if (m_options.inFolder) {
+        const ConfigFile base = m_current.file;
+        const bool isBase = m_draft.etag == m_etag;
+        if (const int code = fetch(); code != Success)
+            return code;
+        if (isBase && m_current.file == base) // A change of other files is no conflict.
+            m_draft.etag = m_etag;
+        Result<Candidate, Error> folder
+            = FolderFileChange{*m_options.inFolder, text, m_draft.format}.candidate(m_document, m_draft.etag);
+        if (const std::optional<Error> problem = folder ? m_draft.saveState() : folder.error())
+            return logError(problem->text);
+        m_folder = *std::move(folder);
+    }
+    return m_options.rollsOut ? rollOut(text) : store(text);
 }
 
 int EditCommand::store(const std::string &text)
@@ -291,6 +332,7 @@ int EditCommand::store(const std::string &text)
     const bool isFile = !json;
     const ConfigValue *config = isFile ? nullptr : &*json;
     const bool isNew = m_draft.etag.empty();
+    const bool addsFile = m_options.inFolder && m_document.at("config").find(m_options.inFolder->name) == nullptr;
     AffectedInstances affected(m_common.nodes, {m_path});
     WriteSender sender(m_common.nodes, [this](HttpRequest request) { return send(std::move(request)); });
     const WriteOutcome response = sender.replace(writeRequest(text, config), m_draft.etag,
@@ -308,7 +350,8 @@ int EditCommand::store(const std::string &text)
     if (response.status / 100 != 2)
         return fail(response);
     logWarnings(response.warnings);
-    printBody(m_common.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
+    printBody(m_common.printsJson ? response.body
+                                  : (isNew || addsFile ? "created " : "replaced ") + shownPath() + '\n');
     if (m_options.isSchema)
         return confirmCopies(response, m_common.nodes) ? Success : Failure;
     if (isNew)
@@ -332,7 +375,8 @@ int EditCommand::rollOut(const std::string &text)
     // A text that was begun before the application existed conflicts with it.
     RolloutResult result{.exitCode = Failure, .hasConflict = true};
     if (!m_draft.etag.empty())
-        result = rollOutChange(m_common.nodes, m_document, {m_options.application, text, m_draft.format, m_draft.etag},
+        result = rollOutChange(m_common.nodes, m_document,
+                               m_folder.value_or(Candidate{m_options.application, text, m_draft.format, m_draft.etag}),
                                "Your text", m_options);
     if (result.hasConflict && fetch() == Success)
         explainConflict();
@@ -364,7 +408,9 @@ Command makeEditCommand(CommonOptions &common)
     command.name = "edit";
     command.summary = "Opens the configuration of an application in $VISUAL or $EDITOR";
     const std::vector<Option> own{
-        pathArgument(options->path, "Such as /app/shop, or /app/shop/schema", {"/app/*", "/app/*/schema"}),
+        pathArgument(options->path,
+                     "Such as /app/shop, /app/shop/schema, or\n/app/web/files/site.conf for one file of a folder",
+                     {"/app/*", "/app/*/schema"}),
         formatOption(options->format, "the current one, or else json"),
         {"--resume FILE",
          &options->keptFile,
@@ -375,6 +421,7 @@ Command makeEditCommand(CommonOptions &common)
     command.examples = {
         {"Edit a configuration", "nesoi edit /app/shop"},
         {"Try the edits on a few instances first", "nesoi edit /app/shop --rollout"},
+        {"Edit one file of a folder", "nesoi edit /app/web/files/site.conf"},
         {"Create a new one in YAML", "nesoi edit /app/mail --format yaml"},
     };
     command.check = [options] { return checkEdit(*options); };

@@ -3,11 +3,13 @@
 
 #include "base/apipath.h"
 #include "base/configuration.h"
+#include "base/localfolder.h"
 #include "base/membersplitter.h"
 #include "base/output.h"
 #include "base/versions.h"
 #include "commands/assignment.h"
 #include "commands/common/clusterpaths.h"
+#include "commands/common/folderfile.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "common/api/instances/hostattributes.h"
@@ -41,6 +43,9 @@ struct GetOptions {
     Instance instance;
     std::optional<std::string> keyText;
     std::vector<KeyPart> key; ///< Parsed from keyText
+    std::string folder; ///< The value of --into
+    std::optional<FolderFilePath> file; ///< Follows from the path
+    bool listsFiles = false; ///< The path is /app/NAME/files.
 };
 
 /// Returns what is left of a path without its query.
@@ -161,6 +166,7 @@ private:
                                                 const ConfigValue &status, std::vector<std::vector<std::string>> &rows);
     int printHosts(const std::string &path);
     [[nodiscard]] int printValue(const ConfigValue &values, const std::vector<KeyPart> &key) const;
+    [[nodiscard]] int printFolder(const GetOptions &options, const ConfigValue &entries) const;
 
     CommonOptions &m_common;
     Requester m_requester;
@@ -364,16 +370,49 @@ int ResourcePrinter::printValue(const ConfigValue &values, const std::vector<Key
     return Success;
 }
 
+int ResourcePrinter::printFolder(const GetOptions &options, const ConfigValue &entries) const
+{
+    const Result<FolderFiles, FolderError> files = filesOfFolder(entries);
+    if (!files)
+        return logError(files.error().detail);
+    const std::string application = "/app/" + nameInPath(options.path);
+    if (!options.folder.empty()) {
+        const std::optional<Error> problem = writeLocalFolder(options.folder, *files);
+        return problem ? logError(problem->text) : Success;
+    }
+    if (options.file || !options.key.empty()) {
+        const FolderFilePath path = options.file.value_or(FolderFilePath{application, options.keyText.value_or("")});
+        const auto file = files->find(path.name);
+        if (file == files->end())
+            return logError(path.missingIn(entries).text);
+        if (options.file && options.keyText)
+            return printValue(withParsedFiles(entries).at(path.name), options.key);
+        printBody(file->second.bytes());
+    } else if (m_common.printsJson || options.keyText || (!options.listsFiles && isatty(STDOUT_FILENO) == 0)) {
+        printBody(printIndented(entries));
+    } else {
+        for (const auto &file : *files)
+            printLines({file.first});
+        if (!options.listsFiles)
+            log("These are the files of a folder. To print one: nesoi get " + application
+                + "/files/PATH. To save all of them, add --into FOLDER.");
+    }
+    return Success;
+}
+
 int ResourcePrinter::printPart(const GetOptions &options)
 {
     const std::string &path = options.path;
     const Instance &instance = options.instance;
-    std::string document = path; // Only the document has the patches.
+    const bool namesFiles = options.file || options.listsFiles;
+    std::string document = namesFiles ? "/app/" + nameInPath(path) : path; // Only the document has the patches.
     if (isConfigPath(path))
         document.erase(("/app/" + nameInPath(path)).size(), std::string_view("/config").size());
     const bool isApplication = matchesPath(document, {"/app/*", "/app/*/history/*"});
     if (!isApplication && (!instance.labels.empty() || !instance.host.empty()))
         return logError("--label and --host need an application, such as /app/shop.");
+    if (!isApplication && !options.folder.empty())
+        return logError("--into needs an application, such as /app/web/config.", WrongUsage);
     const std::optional<std::string> text = m_requester.read(document);
     if (!text)
         return m_requester.exitCode();
@@ -385,6 +424,10 @@ int ResourcePrinter::printPart(const GetOptions &options)
         return logError(configuration.error().text);
     if (!configuration->warning.empty())
         log("Warning: " + configuration->warning);
+    if (configuration->format == ConfigFormat::Folder)
+        return printFolder(options, configuration->values);
+    if (namesFiles || !options.folder.empty())
+        return logError(notAFolder("/app/" + nameInPath(path)).text);
     if (options.keyText)
         return printValue(configuration->values, options.key);
     printBody(configuration->bytes);
@@ -404,15 +447,24 @@ Command makeGetCommand(CommonOptions &common)
         pathArgument(options->path, "Such as /app, /app/shop, /app/shop/config, /srv\nor /srv/shop",
                      readablePatterns()),
         {"[KEY]", &options->keyText,
-         "Prints only this value, such as server.port.\nA dot alone prints all values as JSON"},
+         "Prints only this value, such as server.port.\nA dot alone prints all values as JSON. In a folder,\nKEY is "
+         "the path of a file"},
         labelsOption(options->instance.labels, "Shows the configuration for instances with this label"),
         {"--host HOST", &options->instance.host, "Shows the configuration for the instance on this host"},
+        {.synopsis = "--into FOLDER",
+         .target = &options->folder,
+         .help = "Saves the files of an application that is a folder.\nFOLDER must be new or empty",
+         .completion = {Completion::Kind::Folders},
+         .excludes = {"KEY"},
+         .refusesEmptyValue = true},
     };
     command.examples = {
         {"List all applications", "nesoi get /app"},
         {"Print one value", "nesoi get /app/shop server.port"},
         {"List the hosts of a service", "nesoi get /srv/shop"},
         {"Save a configuration file", "nesoi get /app/shop/config >application.yml"},
+        {"Save all files of a folder", "nesoi get /app/web/config --into conf.d"},
+        {"Print one of them", "nesoi get /app/web/files/site.conf"},
         {"Show the file of an earlier version", "nesoi get /app/shop/config/history/3f9c2ab"},
         {"Show what instances with a label get", "nesoi get /app/shop --label canary"},
     };
@@ -421,14 +473,21 @@ Command makeGetCommand(CommonOptions &common)
         if (!key)
             return key.error();
         options->key = *std::move(key);
+        options->file = FolderFilePath::parse(options->path);
+        options->listsFiles = matchesPath(options->path, {"/app/*/files"});
+        if (options->file && !options->folder.empty())
+            return wrongValue("--into needs the whole folder, such as /app/web/config", options->path);
         return std::nullopt;
     };
     command.run = [options, &common] {
         if (const int code = resolveVersionInPath(common.nodes, options->path); code != Success)
             return code;
         const bool isWhole = !options->keyText && options->instance.labels.empty() && options->instance.host.empty();
+        const bool mayBeFolder = options->file || options->listsFiles || !options->folder.empty()
+            || (isConfigPath(options->path) && options->path == withoutQuery(options->path) && !common.printsJson
+                && isatty(STDOUT_FILENO) != 0);
         ResourcePrinter printer(common);
-        return isWhole ? printer.print(options->path) : printer.printPart(*options);
+        return isWhole && !mayBeFolder ? printer.print(options->path) : printer.printPart(*options);
     };
     return command;
 }

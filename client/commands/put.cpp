@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/apipath.h"
+#include "base/localfolder.h"
 #include "base/newfile.h"
 #include "base/output.h"
+#include "commands/common/folderfile.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "common/files/formats/configfile.h"
@@ -14,6 +16,7 @@
 #include "net/refusal.h"
 
 #include <cstdio>
+#include <filesystem>
 #include <memory>
 #include <string_view>
 #include <utility>
@@ -27,21 +30,27 @@ namespace
 /// A larger schema, policy or token is sent as it is, so that a node can refuse it before anything parses it.
 constexpr std::size_t maxConvertedBytes = maxFileDocumentBytes;
 
-struct PutOptions {
+struct PutOptions : ChangeOptions {
     std::string path;
     std::string file = "-";
     std::string format; ///< Of a configuration file. If it is empty, the name of the file or else the node decides.
-    bool isDryRun = false;
-    bool showsSecrets = false;
+    std::string patchName;
 };
 
 std::optional<Error> checkPut(const CommonOptions &common, const PutOptions &options)
 {
     if (std::optional<Error> problem = checkCopies(common, options.path))
         return problem;
-    if (!options.format.empty() && (!isConfigPath(options.path) || hasParameter(options.path, "format")))
+    const bool isOfFolder = FolderFilePath::parse(options.path).has_value();
+    const bool takesFolder = isConfigPath(options.path) && !hasParameter(options.path, "format");
+    if (std::error_code error;
+        !takesFolder && options.file != "-" && std::filesystem::is_directory(options.file, error))
+        return Error{options.file + " is a folder. To store its files as one application, use: nesoi put /app/"
+                     + (options.path.starts_with("/app/") ? nameInPath(options.path) : "NAME") + "/config "
+                     + options.file};
+    if (!options.format.empty() && !takesFolder && !isOfFolder)
         return wrongValue("--format needs a path such as /app/shop/config", options.path);
-    if (options.isDryRun && !hasOwnHistory(resourceOfPath(options.path)))
+    if (options.isDryRun && !isOfFolder && !hasOwnHistory(resourceOfPath(options.path)))
         return wrongValue("--dry-run needs one application, schema, host, web-hook, token or policy", options.path);
     return checkInput(common, options.file, "FILE");
 }
@@ -120,11 +129,17 @@ int putFile(CommonOptions &common, const PutOptions &options)
     const std::string &path = options.path;
     const std::string &file = options.file;
     std::optional<ConfigFormat> format = parseFormat(options.format);
+    if (const std::optional<FolderFilePath> inFolder = FolderFilePath::parse(path))
+        return changeFolderFile(common, {*inFolder, {}, format, options.patchName}, file, options);
     Requester requester(common);
-    Result<std::string, Error> body = readFile(file, maxBodyBytes);
-    if (!body)
-        return logError(body.error().text, WrongUsage);
-    if (const auto refusal = isConfigPath(path) ? checkFileLimits(common.nodes, nameInPath(path), *body) : std::nullopt)
+    Result<FileOrFolder, Error> input = readFileOrFolder(file, format);
+    if (!input)
+        return logError(input.error().text, WrongUsage);
+    format = input->format;
+    Result<std::string, Error> body = std::move(input->bytes);
+    const std::optional<ConfigFormat> countedAs = format == ConfigFormat::Folder ? format : std::nullopt;
+    if (const auto refusal
+        = isConfigPath(path) ? checkFileLimits(common.nodes, nameInPath(path), *body, countedAs) : std::nullopt)
         return reportRefusal(*refusal, common.printsJson);
     const bool isConverted = body->size() <= maxConvertedBytes;
     if (isConverted && (isSchemaPath(path) || matchesPath(path, {"/policies/*", "/tokens/*"})))
@@ -187,13 +202,19 @@ Command makePutCommand(CommonOptions &common)
     Command command;
     command.name = "put";
     command.synonyms = {"add", "create", "new", "upload", "write"};
-    command.summary = "Stores a configuration file, a schema or a host";
+    command.summary = "Stores a configuration file or folder, a schema or a host";
     command.options = {
         pathArgument(options->path,
-                     "Such as /app/shop for a JSON document, or\n/app/shop/config for a configuration file",
+                     "Such as /app/shop for a JSON document,\n/app/shop/config for a configuration file or folder,\nor "
+                     "/app/web/files/site.conf for one file of a folder",
                      resourcePatterns()),
-        {"[FILE]", &options->file, "The new text. Default: the standard input", {Completion::Kind::Files}},
+        {.synopsis = "[FILE]",
+         .target = &options->file,
+         .help = "The new text or folder. Default: the standard input",
+         .completion = {Completion::Kind::Files},
+         .refusesEmptyValue = true},
         formatOption(options->format, "by the extension of FILE, or else\nthe current format"),
+        filePatchOption(options->patchName, options->path),
         dryRunOption(options->isDryRun),
         showSecretsOption(options->showsSecrets),
         reasonOption(common),
@@ -203,6 +224,8 @@ Command makePutCommand(CommonOptions &common)
     command.examples = {
         {"Store a configuration file", "nesoi put /app/shop/config application.yml"},
         {"Only check it, and show what would change", "nesoi put /app/shop/config application.yml --dry-run"},
+        {"Store a folder with all its files", "nesoi put /app/web/config conf.d/"},
+        {"Replace or add one of these files", "nesoi put /app/web/files/site.conf site.conf"},
         {"Register a host", R"(nesoi put /srv/db/db1 <<<'{"name": "db1", "endpoints": {"sql": "tcp://db1:5432"}}')"},
         {"Store a schema on a majority of the nodes", "nesoi put /app/shop/schema shop.schema.json --copies majority"},
     };

@@ -3,6 +3,7 @@
 
 #include "rollout/rollout.h"
 #include "base/apipath.h"
+#include "commands/common/folderfile.h"
 #include "commands/common/options.h"
 #include "rollout/rolloutstart.h"
 
@@ -18,6 +19,7 @@ struct RolloutArguments {
     std::string path;
     std::string file; ///< Empty if there is none
     std::string format;
+    std::string patchName;
     bool promotes = false;
     bool aborts = false;
     bool skipsBatches = false;
@@ -30,6 +32,10 @@ std::optional<Error> checkRollout(const CommonOptions &common, RolloutArguments 
         return problem;
     if (common.nodes.isEmergency && options.file.empty() && !options.promotes)
         return Error{"--emergency needs a FILE, or --promote."};
+    if (FolderFilePath::parse(options.path))
+        return options.file.empty()
+            ? std::optional(Error{"Name the new FILE, or only the application: /app/" + nameInPath(options.path)})
+            : std::nullopt;
     return normalizeRolloutPath("rollout", options.path);
 }
 
@@ -37,6 +43,9 @@ int runRollout(CommonOptions &common, RolloutArguments &options)
 {
     const std::string application = nameInPath(options.path);
     options.rollout.printsJson = common.printsJson;
+    if (const std::optional<FolderFilePath> file = FolderFilePath::parse(options.path))
+        return changeFolderFile(common, {*file, {}, parseFormat(options.format), options.patchName}, options.file,
+                                {options.rollout, true});
     if (!options.file.empty())
         return rollOutFile(common.nodes, application, options.file, parseFormat(options.format), options.rollout);
     if (options.promotes)
@@ -68,13 +77,20 @@ Command makeRolloutCommand(CommonOptions &common)
     command.summary = "Changes a configuration in steps, and rolls back if an instance fails";
     command.options = joinOptions({
         {
-            pathArgument(options->path, "Such as /app/shop", {"/app/*"}),
+            pathArgument(options->path, "Such as /app/shop, or /app/web/files/site.conf\nfor one file of a folder",
+                         {"/app/*"}),
             {.synopsis = "[FILE]",
              .target = &options->file,
-             .help = "The new file; - is the standard input. Without\nFILE, the last rollout is followed or shown",
+             .help
+             = "The new file or folder; - is the standard input.\nWithout FILE, the last rollout is followed or shown",
              .completion = {Completion::Kind::Files},
              .refusesEmptyValue = true},
             formatOption(options->format, "as for put", "FILE"),
+            filePatchOption(options->patchName, options->path),
+            {.synopsis = "--secret NAME",
+             .target = &options->rollout.latestSecrets,
+             .help = "Also changes to the latest version of this secret",
+             .needs = "FILE"},
             dryRun,
         },
         stepOptions,
@@ -102,6 +118,8 @@ Command makeRolloutCommand(CommonOptions &common)
         {"Roll out a file", "nesoi rollout /app/shop application.yml --reason \"larger pool\""},
         {"Only show the differences and the steps", "nesoi rollout /app/shop application.yml --dry-run"},
         {"Try it on the canaries for five minutes", "nesoi rollout /app/shop application.yml --label canary --bake 5m"},
+        {"Roll out a folder with the latest versions of two secrets",
+         "nesoi rollout /app/web conf.d/ --secret web-cert --secret web-key"},
         {"Also let Prometheus decide",
          "nesoi rollout /app/shop application.yml --metric 'rate(errors_total[{{elapsed}}])' --metric-limit 1"},
         {"Roll back the running rollout", "nesoi rollout /app/shop --abort"},

@@ -36,9 +36,11 @@ int putSecret(CommonOptions &common, const std::string &name, bool isExact)
     else
         printLines({"stored version " + stringMember(*stored, "version") + " of " + name});
     const ConfigValue secret = parseResponse(sendAndWait(common.nodes, commandRequest("GET", "/secrets/" + name)).body);
-    if (!secret.at("used_by").children.empty())
+    if (!secret.at("used_by").children.empty()) {
         log("Applications keep the version that they have. To roll this one out: nesoi secret rotate " + name
             + " --to latest");
+        log("If it must change together with a file or another secret: nesoi rollout PATH FILE --secret " + name);
+    }
     return Success;
 }
 

@@ -16,6 +16,7 @@
 #include "common/files/editing/editing.h"
 #include "common/files/editing/spelling.h"
 #include "common/files/formats/configfile.h"
+#include "common/files/formats/folder.h"
 #include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
 #include "common/text/names.h"
@@ -114,7 +115,7 @@ void completeRemovals(ConfigValue &patch, const ConfigValue &ofFile, const Confi
 /// Returns an application with the assignments in the patch that --for names.
 Result<ConfigValue, Error> withAssignedPatch(const SetOptions &options, ConfigValue document)
 {
-    Result<ConfigValue, Error> patches = patchesToChange(document);
+    Result<ConfigValue, Error> patches = isFolder(document) ? patchesOf(document) : patchesToChange(document);
     if (!patches)
         return patches;
     const ConfigValue *old = options.resetsPatch ? nullptr : patches->find(options.patchName);
@@ -267,6 +268,12 @@ int setValues(CommonOptions &common, const SetOptions &options)
             return reportRefusal(response, common.printsJson);
         if (current.status != 200)
             return reportRefusal(current, common.printsJson, adviceForPath(nodes, options.path, current));
+        if (namesApplication(options.path) && isFolder(before) && !options.assignments.empty())
+            return logError(options.path + " is a folder, and set cannot change its files. Use "
+                            + (options.patchName.empty() ? "nesoi edit " + options.path + "/files/PATH"
+                                                         : "nesoi put or rollout with " + options.path
+                                       + "/files/PATH FILE --for " + options.patchName)
+                            + '.');
         if (attempt == 1 && !options.patchName.empty() && !options.assignments.empty())
             noteDoubtfulLabels(nodes, PatchLabels::of(options.path, before), {options.patchName});
         if (options.rollsOut)

@@ -6,6 +6,7 @@
 #include "net/nodes.h"
 
 #include <string>
+#include <vector>
 
 namespace nesoi::client
 {
@@ -24,6 +25,7 @@ struct RolloutOptions {
     std::string metric;
     std::string metricLimit;
     std::string metricName;
+    std::vector<std::string> latestSecrets; ///< The change also pins the latest version of each.
     bool isUrgent = false;
     bool allowsUntested = false; ///< Stores a change that no instance can try.
     bool retries = false; ///< Also rolls out the stored file, if instances have refused it.

@@ -6,6 +6,7 @@
 #include "base/differences.h"
 #include "base/document.h"
 #include "base/exitcode.h"
+#include "base/localfolder.h"
 #include "base/newfile.h"
 #include "base/output.h"
 #include "base/pins.h"
@@ -26,6 +27,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <map>
 #include <utility>
 
 namespace nesoi::client
@@ -45,6 +47,65 @@ int reportNoChange(const RolloutOptions &options)
         log("Nothing differs.");
     else
         std::puts("Nothing differs.");
+    return Success;
+}
+
+/// Refuses a file for a folder and the reverse. name: as for rollOutChange().
+std::optional<Error> checkKindOfCandidate(const ConfigValue &current, const Candidate &candidate,
+                                          const std::string &name)
+{
+    const std::string path = "/app/" + candidate.application;
+    if (isFolder(current) && candidate.format != ConfigFormat::Folder)
+        return Error{name + " is a single file, but " + path
+                     + " is a folder. Name a whole folder, or change one of its files: nesoi rollout " + path
+                     + "/files/PATH FILE"};
+    if (!isFolder(current) && candidate.format == ConfigFormat::Folder)
+        return Error{name + " is a folder, but " + path
+                     + " has a single file. Store the folder as a new application: nesoi put /app/NAME/config FOLDER"};
+    return std::nullopt;
+}
+
+/// Returns the first file with a syntax error.
+std::optional<Error> checkFilesOfCandidate(const ConfigValue &entries)
+{
+    const Result<FolderFiles, FolderError> files = filesOfFolder(entries);
+    if (!files)
+        return Error{files.error().detail};
+    for (const auto &[name, file] : *files) {
+        if (const auto parsed = withConfigFile({}, file.bytes(), file.format); !parsed)
+            return Error{name + " is not valid " + std::string(formatName(file.format)) + ": " + parsed.error().text
+                         + " To store it unchecked, use --format text."};
+    }
+    return std::nullopt;
+}
+
+/// Pins the latest versions of these secrets. Returns the exit code.
+int pinLatestSecrets(Nodes &nodes, Candidate &candidate, const RolloutOptions &options)
+{
+    if (options.latestSecrets.empty())
+        return Success;
+    const std::string path = "/app/" + candidate.application;
+    const HttpResponse response = sendAndWait(nodes, comparisonRequest(path + "/secrets"));
+    if (response.status != 200)
+        return reportRefusal(response, options.printsJson);
+    std::map<std::string, std::string> latest;
+    const ConfigValue list = parseResponse(response.body);
+    for (const ConfigValue &secret : list.at("secrets").children)
+        latest[secret.at("name").text] = secret.at("latest").text;
+    const std::string texts
+        = decodeText(candidate.bytes).text + printCompact(candidate.patches.value_or(patchesOf(candidate.base)));
+    SecretNames referred;
+    for (const SecretReference &reference : findSecretReferences(texts))
+        referred.insert(secretOfKey(reference.key));
+    for (const std::string &name : options.latestSecrets) {
+        if (!referred.contains(name))
+            return logError("The new version does not refer to the secret " + name + ". Check --secret.");
+        if (!latest.contains(name)) // The node gives a new reference the latest version.
+            continue;
+        if (!isSecretVersionId(latest[name]))
+            return logError("The secret " + name + " has no version. To store one: nesoi secret put " + name);
+        candidate.pins[name] = latest[name];
+    }
     return Success;
 }
 
@@ -425,6 +486,8 @@ HttpRequest Candidate::request(bool startsRollout) const
     const DecodedText decoded = decodeText(bytes);
     ConfigValue document{ConfigValue::Type::Object, {}, base.children};
     document.remove("config");
+    if (format == ConfigFormat::Folder) // Its `config_file` is only a mark.
+        document.set("config", parseJsonOrNull(bytes));
     document.set("name", ConfigValue::string(application));
     document.set("config_file", ConfigFile{format, decoded.encoding, decoded.text}.toMember({}));
     setPatches(document, *patches);
@@ -438,7 +501,9 @@ bool hasCandidate(const ConfigValue &application, const Candidate &candidate)
         return !pins.contains(pin.first) || pins.at(pin.first) == pin.second; // The node pins a new reference.
     };
     const std::optional<EffectiveFile> current = effectiveFile(application);
-    return current && current->file.bytes() == candidate.bytes && current->file.format == candidate.format
+    return current && current->file.format == candidate.format
+        && (isFolder(application) ? haveSameValues(application.at("config"), parseJsonOrNull(candidate.bytes))
+                                  : current->file.bytes() == candidate.bytes)
         && changedPatches(patchesOf(application), candidate.patches.value_or(patchesOf(candidate.base))).empty()
         && std::ranges::all_of(pinsOfReferences(application), isExpected);
 }
@@ -460,6 +525,10 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
     candidate.storedPins = pinsOfReferences(current);
     candidate.base = current;
     const std::string path = "/app/" + candidate.application;
+    if (const std::optional<Error> problem = checkKindOfCandidate(current, candidate, name))
+        return {logError(problem->text)};
+    if (const int code = pinLatestSecrets(nodes, candidate, options); code != Success)
+        return {code};
     if (hasCandidate(current, candidate)) {
         if (options.retries || overridesHold(nodes, path))
             return startRollout(nodes, candidate, options);
@@ -474,12 +543,14 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
     if (!after)
         return {logError(name + " is not valid " + std::string(formatName(candidate.format)) + ": " + after.error().text
                          + " If it has another format, use --format.")};
+    if (const auto problem = isFolder(current) ? checkFilesOfCandidate(after->at("config")) : std::nullopt)
+        return {logError(problem->text)};
     if (candidate.patches && candidate.changesPatches())
         setPatches(*after, *candidate.patches);
     setPins(*after, candidate.pins);
     if (!options.printsJson)
         printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(current, *after));
-    if (!hasFileMarker(current.at("config_file")))
+    if (!hasFileMarker(current.at("config_file")) && !isFolder(current))
         log("Note: a rollout needs a file, so " + path + " will keep its values as a JSON file.");
     return startRollout(nodes, candidate, options);
 }
@@ -487,9 +558,11 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
 int rollOutFile(Nodes &nodes, const std::string &application, const std::string &file,
                 std::optional<ConfigFormat> format, const RolloutOptions &options)
 {
-    Result<std::string, Error> bytes = readFile(file, maxBodyBytes);
-    if (!bytes)
-        return logError(bytes.error().text, WrongUsage);
+    Result<FileOrFolder, Error> input = readFileOrFolder(file, format);
+    if (!input)
+        return logError(input.error().text, WrongUsage);
+    std::string &bytes = input->bytes;
+    format = input->format;
     const std::string path = "/app/" + application;
     const HttpResponse current = sendAndWait(nodes, comparisonRequest(path));
     if (current.status == 404)
@@ -497,17 +570,16 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     if (current.status != 200)
         return reportRefusal(current, options.printsJson);
     const ConfigValue before = parseResponse(current.body);
-    if (const std::optional<Error> problem = checkEmptyInput(file, *bytes, before))
+    if (const std::optional<Error> problem = checkEmptyInput(file, bytes, before))
         return logError(problem->text);
     if (!format) {
-        if (const auto refusal = hasUnknownExtension(file) ? checkFileLimits(nodes, application, *bytes) : std::nullopt)
+        if (const auto refusal = hasUnknownExtension(file) ? checkFileLimits(nodes, application, bytes) : std::nullopt)
             return reportRefusal(*refusal, options.printsJson);
-        const NewFileFormat chosen = formatOfNewFile(file, *bytes, before);
+        const NewFileFormat chosen = formatOfNewFile(file, bytes, before);
         format = chosen.format;
         logWarning(chosen.warning);
     }
-    return rollOutChange(nodes, before, {application, *std::move(bytes), *format, current.etag}, file, options)
-        .exitCode;
+    return rollOutChange(nodes, before, {application, std::move(bytes), *format, current.etag}, file, options).exitCode;
 }
 
 int refuseNewApplication(const std::string &path, const std::string &advice)

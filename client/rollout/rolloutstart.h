@@ -54,7 +54,7 @@ int checkRolloutStart(Nodes &nodes, const Candidate &candidate, const RolloutOpt
 RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate candidate, const std::string &name,
                             const RolloutOptions &options);
 
-/// Like rollOutChange(), for a file. Returns the exit code.
+/// Like rollOutChange(), for a file or a folder. Returns the exit code.
 /// format: if there is none, the name of the file decides, or else the present format stays.
 int rollOutFile(Nodes &nodes, const std::string &application, const std::string &file,
                 std::optional<ConfigFormat> format, const RolloutOptions &options);

@@ -7,6 +7,7 @@
 #include "base/output.h"
 #include "base/progress.h"
 #include "common/files/formats/configfile.h"
+#include "common/files/formats/folder.h"
 #include "net/refusal.h"
 #include "transfer/consulexport.h"
 #include "transfer/consulmapping.h"
@@ -169,6 +170,8 @@ std::optional<std::string> ImportComparison::compare(const MappedApplication &ap
     const std::vector<std::string> losses = exists ? application.lossesOf(stored) : std::vector<std::string>();
     if (application.isContainedIn(stored) && (losses.empty() || !m_options.replaces))
         return std::nullopt;
+    if (isFolder(stored))
+        return path + " is a folder of files, which keys cannot replace. Rename the keys, or delete it first";
     if (!losses.empty() && !m_options.replaces) {
         const std::string more = losses.size() > 1 ? " and " + std::to_string(losses.size() - 1) + " more" : "";
         return path + " exists, and would lose " + losses.front() + more

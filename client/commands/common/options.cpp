@@ -4,6 +4,7 @@
 #include "commands/common/options.h"
 #include "base/apipath.h"
 #include "base/output.h"
+#include "commands/common/folderfile.h"
 #include "common/api/rollouts/rolloutturns.h"
 #include "common/api/rollouts/rolloutwaves.h"
 #include "common/files/formats/format.h"
@@ -40,13 +41,19 @@ std::optional<Error> checkPaths(const std::vector<std::string> &paths)
 }
 
 /// Keeps the general commands away from secrets. They could print a value, or store one with its final newline.
-std::optional<Error> checkResourcePath(const std::string &path)
+/// Encodes the name of a file in a folder, which the user may type as it is.
+std::optional<Error> checkResourcePath(std::string &path)
 {
     // Nodes decode a path, and proxies may remove its dots and double slashes.
     const std::string plain = std::filesystem::path(percentDecoded(path.substr(0, path.find('?')))).lexically_normal();
     if (plain.starts_with("/secrets") || plain.starts_with("/secret-values"))
         return Error{"Secrets have their own commands: nesoi secret put, get, list, rotate and destroy. `nesoi help "
                      "secret` explains them."};
+    if (const std::optional<FolderFilePath> file = FolderFilePath::parse(path)) {
+        if (const std::optional<FolderError> problem = checkFolderPath(file->name))
+            return Error{problem->detail};
+        path = file->text();
+    }
     return path.empty() ? std::nullopt : checkPaths({path});
 }
 
