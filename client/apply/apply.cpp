@@ -12,6 +12,7 @@
 #include "base/pins.h"
 #include "common/api/instances/hostattributes.h"
 #include "common/api/warnings/filewarnings.h"
+#include "common/files/formats/folder.h"
 #include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
 #include "common/text/names.h"
@@ -29,6 +30,7 @@
 #include <cstdio>
 #include <optional>
 #include <set>
+#include <sstream>
 #include <utility>
 #include <vector>
 
@@ -97,12 +99,15 @@ Plan planFolder(Nodes &nodes, const ApplyOptions &options)
         // If no node responds, the plan says so.
         return refusal && refusal->status != 0 ? std::optional(Error{problemOf(*refusal)}) : std::nullopt;
     };
-    Folder folder = readFolders(options.folders, options.prefix, options.projectFile, checkLimits);
+    Folder folder = readFolders(options.folders, options.prefix, options.projectFile,
+                                parseFolderApps(options.folderApps), checkLimits);
     std::string ignored;
     for (const IgnoredEntry &entry : folder.ignored)
         ignored.append(ignored.empty() ? "" : ", ").append(entry.shown);
     if (!ignored.empty())
         log("Ignored, because they are hidden, are folders, or are not configuration files: " + ignored);
+    if (!folder.skipped.empty())
+        log("Skipped: " + listOf(folder.skipped, maxFolderFiles) + '.');
 
     const std::optional<std::string> &prefix = options.plan.prunedPrefix;
     const auto isBelowPrefix = [&](const auto &entry) { return entry.first.starts_with(*prefix); };
@@ -440,7 +445,26 @@ private:
     bool m_hasBridge = false; ///< The last bridge was written, and the old schema has not returned.
 };
 
+/// Prints a configuration, or the file with this path if it is a folder. Returns the exit code.
+int printConfigOrPart(const ConfigFile &config, const std::string &path)
+{
+    const std::optional<ConfigFile> file = path.empty() ? config : fileOfEntry(parseResponse(config.text).at(path));
+    if (!file)
+        return logError("The folder has no file " + path + '.', WrongUsage);
+    printBody(file->bytes());
+    return Success;
+}
+
 } // namespace
+
+std::vector<std::string> parseFolderApps(const std::string &list)
+{
+    std::vector<std::string> names;
+    std::istringstream stream(list);
+    for (std::string name; std::getline(stream, name, ',');)
+        names.push_back(name);
+    return names;
+}
 
 std::optional<std::string> parseNamePrefix(std::string_view text)
 {
@@ -451,20 +475,23 @@ std::optional<std::string> parseNamePrefix(std::string_view text)
     return isName(text) ? std::optional<std::string>(text) : std::nullopt;
 }
 
-int printFolderFile(const ApplyOptions &options, const std::string &name)
+int printFolderFile(const ApplyOptions &options, const std::string &printed)
 {
-    const Folder folder = readFolders(options.folders, options.prefix, options.projectFile);
+    const Folder folder
+        = readFolders(options.folders, options.prefix, options.projectFile, parseFolderApps(options.folderApps));
     if (reportFolderErrors(folder) != Success)
         return WrongUsage;
+    const std::size_t slash = printed.find('/');
     for (const auto &[application, files] : folder.applications) {
         const std::string stem = application.substr(options.prefix.size());
         const std::string path = "/app/" + application;
+        const bool namesPart = files.config.format == ConfigFormat::Folder && slash != 0 && slash != std::string::npos;
+        const std::string name = namesPart ? printed.substr(0, slash) : printed;
+        const std::string part = namesPart ? printed.substr(slash + 1) : "";
         const bool isConfig = name == stem || name == path || name == path + "/config";
         const bool isSchema = name == stem + ".schema" || name == path + "/schema";
-        if (const FolderFile &file = isSchema ? files.schema : files.config; (isConfig || isSchema) && file.exists()) {
-            printBody(file.bytes);
-            return Success;
-        }
+        if (const FolderFile &file = isSchema ? files.schema : files.config; (isConfig || isSchema) && file.exists())
+            return printConfigOrPart(file.decoded(), part);
         const auto patch
             = name.starts_with(stem + '@') ? files.patches.find(name.substr(stem.size() + 1)) : files.patches.end();
         if (patch != files.patches.end()) {
@@ -473,11 +500,10 @@ int printFolderFile(const ApplyOptions &options, const std::string &name)
             named.key = patch->first;
             if (const std::optional<std::string> cause = config.applyPatches({named}))
                 return logError(*cause, WrongUsage);
-            printBody(config.file.bytes());
-            return Success;
+            return printConfigOrPart(config.file, part);
         }
     }
-    return logError("There is no file for " + name
+    return logError("There is no file for " + printed
                         + ". For shop.yaml, write --print shop. For shop@eu.yaml, write --print shop@eu.",
                     WrongUsage);
 }

@@ -20,6 +20,7 @@ struct ApplyOptions {
     std::string projectFile; ///< The path of that nesoi.toml, which is not the file of an application
     std::vector<std::string> folders; ///< The base comes first.
     std::string prefix; ///< Comes before the name of each application
+    std::string folderApps; ///< The names of the subfolders that are applications, with commas between them
     bool isStrict = false; ///< A warning is an error.
     bool prunesOnlyUnused = false; ///< A warning about a deletion is an error.
     bool replaces = false; ///< Stops the conflicts of the plan.
@@ -27,11 +28,15 @@ struct ApplyOptions {
     std::optional<RolloutOptions> rollout; ///< Nothing: changes are written at once.
 };
 
+/// Returns the names in a value of --folder-apps.
+std::vector<std::string> parseFolderApps(const std::string &list);
+
 /// Returns the beginning of names for a value of --prune or --prefix such as /app/shop-. Returns nothing if it is
 /// invalid.
 std::optional<std::string> parseNamePrefix(std::string_view text);
 
-/// Prints a file as `apply` would store it. Returns the exit code. name: such as shop, shop.schema or /app/prod-shop.
+/// Prints a file as `apply` would store it. Returns the exit code. name: such as shop, shop.schema or /app/prod-shop,
+/// or web/sites/a.conf for one file of a folder.
 int printFolderFile(const ApplyOptions &options, const std::string &name);
 
 /// Prints how a folder differs from the cluster. Returns 0 if it does not, 1 if it does, and more after an error.

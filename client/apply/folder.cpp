@@ -3,6 +3,7 @@
 
 #include "apply/folder.h"
 #include "apply/patchfile.h"
+#include "apply/subfolders.h"
 #include "base/differences.h"
 #include "base/output.h"
 #include "base/progress.h"
@@ -46,25 +47,6 @@ std::optional<ConfigFormat> formatOfFolderEntry(const FilePath &name)
     return format;
 }
 
-/// Most formats would take the markers of git for keys or text.
-std::optional<Error> findMergeConflict(std::string_view bytes)
-{
-    const std::size_t begin = bytes.starts_with("<<<<<<< ") ? 0 : bytes.find("\n<<<<<<< ");
-    if (begin == std::string_view::npos || bytes.find("\n>>>>>>> ", begin) == std::string_view::npos)
-        return std::nullopt;
-    return Error{SyntaxError::at(bytes, bytes.find('<', begin), "resolve this merge conflict.").message()};
-}
-
-/// Gives a file its document, unless there is a problem.
-void parseFolderFile(Folder &folder, FolderFile &file, const std::optional<Error> &problem)
-{
-    Result<ConfigValue, Error> document = problem ? *problem : withConfigFile({}, file.bytes, file.format);
-    if (document)
-        file.document = *std::move(document);
-    else
-        folder.invalid.push_back({file.path + ": " + document.error().text});
-}
-
 void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &applications, const FilePath &path,
                    ConfigFormat format, const FilePath &workingTree, const FolderFileCheck &check)
 {
@@ -103,7 +85,28 @@ void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &app
     parseFolderFile(folder, file, problem);
 }
 
-/// Returns the files of one folder. Adds its other entries and its errors to `all`.
+/// Notes a subfolder such as web/ or web@eu/ if it belongs to an application, and returns whether it does.
+bool addSubfolder(Folder &folder, const FilePath &path, const FilePath &workingTree)
+{
+    const std::string stem = path.filename().string();
+    const std::size_t at = stem.find('@');
+    const std::string name = folder.prefix + stem.substr(0, at);
+    const std::string label = at == std::string::npos ? "" : stem.substr(at + 1);
+    if (!folder.folderApps.contains(name))
+        return false;
+    if (!isName(name) || (at != std::string::npos && !isName(label)))
+        folder.unusable.push_back({path.string()
+                                   + "/: The name of an application and a label must each consist of 1 to 128 of the "
+                                     "characters 0-9A-Za-z._-. Rename the subfolder."});
+    else if (std::error_code error; !isInWorkingTree(std::filesystem::canonical(path, error), workingTree))
+        folder.unusable.push_back({path.string() + " points outside the files of " + workingTree.string()
+                                   + ". Copy its target into the folder."});
+    else
+        folder.applications[name].subfolders[label].push_back(path.string() + '/');
+    return true;
+}
+
+/// Returns the files of one folder. Adds its subfolders, its other entries and its errors to `all`.
 std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::string &path, bool isOneOfSeveral,
                                                        const std::string &skippedFile, const FolderFileCheck &check)
 {
@@ -128,7 +131,7 @@ std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::s
         const std::string name = entry.filename().string() + slash;
         if (format && !isFolder)
             addFolderFile(all, applications, entry, *format, workingTree, check);
-        else
+        else if (!isFolder || !addSubfolder(all, entry, workingTree))
             all.ignored.push_back({name, isOneOfSeveral ? entry.string() + slash : name});
     }
     return applications;
@@ -163,29 +166,6 @@ std::string mergeSchemas(const FolderFile &base, const FolderFile &patch)
     return printIndented(schema);
 }
 
-/// Writes the file of a later folder into `file`. The result is invalid if one of the two is.
-void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool isSchema)
-{
-    if (!later.exists())
-        return;
-    if (!file.exists()) {
-        file = std::move(later);
-        return;
-    }
-    FolderFile merged{.path = file.path + " + " + later.path, .format = isSchema ? ConfigFormat::Json : file.format};
-    if (file.isValid() && later.isValid()) {
-        const Result<std::string, Error> bytes = isSchema ? mergeSchemas(file, later) : mergeConfigs(file, later);
-        if (bytes)
-            merged.bytes = *bytes;
-        parseFolderFile(folder, merged, bytes ? std::nullopt : std::optional(bytes.error()));
-    }
-    merged.sources = std::exchange(file.sources, {});
-    if (merged.sources.empty())
-        merged.sources.push_back(std::move(file));
-    merged.sources.push_back(std::move(later));
-    file = std::move(merged);
-}
-
 } // namespace
 
 ConfigFile FolderFile::decoded() const
@@ -209,11 +189,52 @@ Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile
     return merged->bytes();
 }
 
+std::optional<Error> findMergeConflict(std::string_view bytes)
+{
+    const std::size_t begin = bytes.starts_with("<<<<<<< ") ? 0 : bytes.find("\n<<<<<<< ");
+    if (begin == std::string_view::npos || bytes.find("\n>>>>>>> ", begin) == std::string_view::npos)
+        return std::nullopt;
+    return Error{SyntaxError::at(bytes, bytes.find('<', begin), "resolve this merge conflict.").message()};
+}
+
+void parseFolderFile(Folder &folder, FolderFile &file, const std::optional<Error> &problem)
+{
+    Result<ConfigValue, Error> document = problem ? *problem : withConfigFile({}, file.bytes, file.format);
+    if (document)
+        file.document = *std::move(document);
+    else
+        folder.invalid.push_back({file.path + ": " + document.error().text});
+}
+
+void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool isSchema)
+{
+    if (!later.exists())
+        return;
+    if (!file.exists()) {
+        file = std::move(later);
+        return;
+    }
+    FolderFile merged{.path = file.path + " + " + later.path, .format = isSchema ? ConfigFormat::Json : file.format};
+    if (file.isValid() && later.isValid()) {
+        const Result<std::string, Error> bytes = isSchema ? mergeSchemas(file, later) : mergeConfigs(file, later);
+        if (bytes)
+            merged.bytes = *bytes;
+        parseFolderFile(folder, merged, bytes ? std::nullopt : std::optional(bytes.error()));
+    }
+    merged.sources = std::exchange(file.sources, {});
+    if (merged.sources.empty())
+        merged.sources.push_back(std::move(file));
+    merged.sources.push_back(std::move(later));
+    file = std::move(merged);
+}
+
 Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile,
-                   const FolderFileCheck &check)
+                   const std::vector<std::string> &folderApps, const FolderFileCheck &check)
 {
     Folder folder;
     folder.prefix = prefix;
+    for (const std::string &name : folderApps)
+        folder.folderApps.insert(prefix + name);
     folder.isEnvironment = paths.size() > 1 || !prefix.empty();
     for (auto path = paths.begin(); path != paths.end(); ++path) {
         const auto checkIfFinal = [&](const std::string &name, const FolderFile &file) -> std::optional<Error> {
@@ -229,11 +250,16 @@ Folder readFolders(const std::vector<std::string> &paths, const std::string &pre
                 files.patchFiles[label].push_back(std::move(sources.front()));
         }
     }
-    for (auto &[name, files] : folder.applications)
-        collectPatches(folder, files);
+    for (const std::string &name : folder.folderApps)
+        readSubfolders(folder, name, check);
+    for (auto &[name, files] : folder.applications) {
+        if (!folder.folderApps.contains(name))
+            collectPatches(folder, files);
+    }
     if (folder.applications.empty() && folder.unusable.empty())
         folder.unusable.push_back({listOf(paths) + (paths.size() > 1 ? " have" : " has")
-                                   + " no file such as shop.yaml or shop.schema.json."});
+                                   + " no file such as shop.yaml or shop.schema.json. If a subfolder is an "
+                                     "application, name it with --folder-apps."});
     return folder;
 }
 

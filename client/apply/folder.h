@@ -11,7 +11,9 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace nesoi::client
@@ -39,6 +41,12 @@ struct FolderApplication {
     std::map<std::string, std::vector<FolderFile>> patchFiles; ///< By their labels, in the order of the folders
     std::map<std::string, ConfigValue>
         patches; ///< Of those files, as in patchesOf(). An empty object stands for no patch.
+
+    // Only an application that is a folder has these.
+    /// Paths that end with a slash, in the order of the folders. They are listed by their labels, or under "".
+    std::map<std::string, std::vector<std::string>> subfolders;
+    /// The merged files of those subfolders, by their names in the warnings of a node: "a.yaml" or "a.yaml for eu".
+    std::map<std::string, FolderFile> parts;
 };
 
 /// An entry of a folder that is neither a configuration nor a schema.
@@ -48,23 +56,32 @@ struct IgnoredEntry {
 };
 
 /// The files of `nesoi apply`: shop.yaml is the configuration of the application "shop", shop.schema.json its schema,
-/// and shop@eu.yaml its patch for the label "eu".
+/// and shop@eu.yaml its patch for the label "eu". The subfolders web/ and web@eu/ do the same if "web" is a folder app.
 struct Folder {
     std::map<std::string, FolderApplication> applications; ///< By their names, which begin with the prefix
     std::string prefix;
+    std::set<std::string> folderApps; ///< The names of the applications that are subfolders, with the prefix
     bool isEnvironment = false; ///< It has a prefix, or was merged from several folders.
     std::vector<IgnoredEntry> ignored;
+    std::vector<std::string> skipped; ///< Entries inside those subfolders, such as the backups of editors
     std::vector<Error> unusable; ///< Files that cannot be read or have wrong names
     std::vector<Error> invalid; ///< Files with syntax errors, and those that cannot be merged
 };
 
+/// Returns the error for the markers of git, which most formats would take for keys or text.
+[[nodiscard]] std::optional<Error> findMergeConflict(std::string_view bytes);
+/// Gives a file its document, unless there is a problem.
+void parseFolderFile(Folder &folder, FolderFile &file, const std::optional<Error> &problem);
+/// Writes the file of a later folder into `file`. The result is invalid if one of the two is.
+void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool isSchema);
+
 /// Returns why the file of an application is not worth parsing.
 using FolderFileCheck = std::function<std::optional<Error>(const std::string &application, const FolderFile &file)>;
 
-/// Reads and parses the files of folders, but not those of their subfolders. A file of a later folder is a merge patch
-/// on the earlier one with its name. prefix: comes before each name. skippedFile: may be empty.
+/// Reads and parses the files of folders, and of the subfolders in folderApps. A file of a later folder is a merge
+/// patch on the earlier one with its name. prefix: comes before each name. skippedFile: may be empty.
 /// check: may be null. Its problem counts unless a later folder has an overlay, which may make the file smaller.
 Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile,
-                   const FolderFileCheck &check = {});
+                   const std::vector<std::string> &folderApps = {}, const FolderFileCheck &check = {});
 
 } // namespace nesoi::client

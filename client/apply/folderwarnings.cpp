@@ -159,17 +159,9 @@ void warnOfPatches(const FolderApplication &files, const std::vector<ConfigValue
     }
 }
 
-} // namespace
-
-FolderWarnings findFolderWarnings(const FolderApplication &files, const ConfigValue &schema)
+/// Adds the warnings about the lines of a file, and returns those that a node finds, too.
+ApiWarnings warnOfFile(const FolderFile &file, const std::vector<ConfigValue> &schemas, FolderWarnings &result)
 {
-    const FolderFile &file = files.config;
-    if (!file.isValid())
-        return {};
-    const std::vector<ConfigValue> schemas(schema.type == ConfigValue::Type::Null ? 0 : 1, schema);
-    FolderWarnings result;
-    warnOfMerge(file, result);
-    warnOfPatches(files, schemas, result);
     std::set<std::pair<FileWarning::Kind, std::string>> named;
     // Each source is checked by itself, so that a warning names the file and the line that the user must correct.
     for (const FolderFile &source : file.sources) {
@@ -184,7 +176,29 @@ FolderWarnings findFolderWarnings(const FolderApplication &files, const ConfigVa
         if (!named.contains({warning.kind, warning.key}))
             result.lines.push_back(name + warning.message());
     }
-    result.ofMergedFile = toApiWarnings(merged);
+    return toApiWarnings(merged);
+}
+
+} // namespace
+
+FolderWarnings findFolderWarnings(const FolderApplication &files, const ConfigValue &schema)
+{
+    const FolderFile &file = files.config;
+    if (!file.isValid())
+        return {};
+    FolderWarnings result;
+    if (file.format == ConfigFormat::Folder) {
+        for (const auto &[name, part] : files.parts) {
+            warnOfMerge(part, result);
+            for (const ApiWarning &warning : warnOfFile(part, {}, result))
+                result.ofMergedFile.push_back(warning.with("file", name));
+        }
+        return result;
+    }
+    const std::vector<ConfigValue> schemas(schema.type == ConfigValue::Type::Null ? 0 : 1, schema);
+    warnOfMerge(file, result);
+    warnOfPatches(files, schemas, result);
+    result.ofMergedFile = warnOfFile(file, schemas, result);
     return result;
 }
 

@@ -13,6 +13,7 @@
 #include "base/progress.h"
 #include "common/api/warnings/filewarnings.h"
 #include "common/files/formats/configfile.h"
+#include "common/files/formats/folder.h"
 #include "common/files/patches/patches.h"
 #include "common/files/patches/writtenvalues.h"
 #include "common/text/names.h"
@@ -179,16 +180,29 @@ private:
         if (files.schema.exists() && !files.schema.isValid())
             return;
         ComparedApplication application{name, files, {"/app/" + name}, {"/app/" + name + "/schema"}};
-        if (!fetch(application.stored) || !fetch(application.storedSchema))
+        if (!fetch(application.stored) || !fetch(application.storedSchema)
+            || !checkKind(files.config, application.stored))
             return;
         keepPresentFormat(application.files.config, application.stored.value);
         plan(application);
     }
 
+    /// Returns false if a file would replace a folder, or the reverse.
+    bool checkKind(const FolderFile &file, const StoredResource &stored)
+    {
+        const bool wasFolder = isFolder(stored.value);
+        if (!file.exists() || !stored.exists() || wasFolder == (file.format == ConfigFormat::Folder))
+            return true;
+        fail(file.path + " cannot replace " + stored.path + ", which is " + (wasFolder ? "a folder" : "a single file")
+             + ". Give it another name and move the instances to that application, or first run: nesoi delete "
+             + stored.path);
+        return false;
+    }
+
     /// A file such as db.conf gets the application's format if it is valid in it.
     void keepPresentFormat(FolderFile &file, const ConfigValue &stored)
     {
-        if (!file.exists() || !hasUnknownExtension(file.path))
+        if (!file.exists() || file.format == ConfigFormat::Folder || !hasUnknownExtension(file.path))
             return;
         const NewFileFormat chosen = formatOfNewFile(file.path, file.bytes, stored);
         file.format = chosen.format;
@@ -272,7 +286,7 @@ private:
         const ConfigValue &stored = application.stored.value;
         if (application.files.patches.empty() && patchesOf(stored).children.empty())
             return true;
-        Result<ConfigValue, Error> patches = patchesToChange(stored);
+        Result<ConfigValue, Error> patches = isFolder(stored) ? patchesOf(stored) : patchesToChange(stored);
         if (!patches) {
             fail(patches.error().text);
             return false;
@@ -320,7 +334,7 @@ private:
         const StoredResource &stored = application.stored;
         // Compat(0.3.0): Its folders could have no files for the patches of JSON, and --prune kept them.
         const auto hasPatchFiles = [](const auto &entry) { return !entry.second.patchFiles.empty(); };
-        if (!flagMember(stored.value.at("config_file"), patchedFlag)
+        if (!flagMember(stored.value.at("config_file"), patchedFlag) && !isFolder(stored.value)
             && std::ranges::none_of(m_folder.applications, hasPatchFiles)) {
             m_progress.clear();
             return log("--prune keeps the patches of " + stored.path
@@ -459,7 +473,8 @@ private:
         if (ignored == m_folder.ignored.end())
             return true;
         m_progress.clear();
-        log(stored.path + " is not deleted, because the ignored " + ignored->shown + " may be meant for it.");
+        log(stored.path + " is not deleted, because the ignored " + ignored->shown + " may be meant for it."
+            + (isFolder(stored.value) ? " To apply a subfolder, name it in folder-apps." : ""));
         return false;
     }
 
@@ -543,7 +558,8 @@ private:
         ConfigValue document = application.document;
         if (ignoresPatches(document)) // The write of the file leaves them ignored.
             document.remove("for");
-        document.remove("config");
+        if (!isFolder(document))
+            document.remove("config");
         std::erase_if(document.children, isPinsMember);
         return check(application.name, query,
                      R"({"schema":)" + printCompact(schema) + R"(,"application":)" + printCompact(document) + '}',

@@ -64,6 +64,7 @@ Command makeApplyCommand(CommonOptions &common)
     command.summary = "Checks the files of a folder, and writes those that differ";
     command.options = joinOptions({
         folderOptions(options->apply),
+        {folderAppsOption(options->apply)},
         {Option{"--replace", &options->apply.replaces,
                 "Withdraws a proposal or aborts a rollout that\nwould store another file"}},
         {Option{"--rollout", &options->rollsOut, "Rolls out each changed application in steps"}},

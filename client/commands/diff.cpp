@@ -3,8 +3,10 @@
 
 #include "apply/apply.h"
 #include "base/apipath.h"
+#include "base/localfolder.h"
 #include "base/newfile.h"
 #include "base/output.h"
+#include "commands/common/folderfile.h"
 #include "commands/common/options.h"
 #include "commands/common/projectfile.h"
 #include "commands/common/requester.h"
@@ -47,14 +49,18 @@ bool isVersionOperand(const std::string &operand)
 /// In a container, /app/shop.yaml is often a file, and /app/shop the program.
 bool isApplicationOperand(const std::string &operand)
 {
-    return operand.find('?') == std::string::npos
+    if (FolderFilePath::parse(operand))
+        return !isFileOperand(operand);
+    return operand.find('?') == std::string::npos && !isFolderOperand(operand)
         && (namesApplication(resourceOfPath(operand)) || isVersionOperand(operand))
         && (!namesFormat(operand) || !isFileOperand(operand));
 }
 
-/// Returns whether the operands are not folders, but applications or a file.
+/// Returns whether the operands are not the folders of `apply`, but applications, or what to compare with one.
 bool namesPair(const std::vector<std::string> &operands)
 {
+    if (operands.size() == 2 && std::ranges::any_of(operands, isApplicationOperand))
+        return true;
     return std::ranges::none_of(operands, isFolderOperand)
         && (std::ranges::any_of(operands, isApplicationOperand) || std::ranges::any_of(operands, isFileOperand));
 }
@@ -63,14 +69,20 @@ bool namesPair(const std::vector<std::string> &operands)
 std::optional<Error> checkPair(const CommonOptions &common, ApplyOptions &options, bool printsFile)
 {
     std::vector<std::string> &operands = options.folders;
+    const std::string noFolder = *std::ranges::find_if_not(operands, isFolderOperand);
     if (printsFile || options.isStrict || options.plan.prunedPrefix || !options.prefix.empty())
-        return Error{"--prefix, --print, --prune and --strict need a folder, and " + operands.front() + " is none."};
+        return Error{"--prefix, --print, --prune and --strict need a folder, and " + noFolder + " is none."};
+    if (!options.folderApps.empty())
+        return Error{"--folder-apps needs a folder, and " + noFolder + " is none."};
     if (const std::string name = operands.front();
         operands.size() == 1 && !isApplicationOperand(name) && !isNamelessFile(name))
         operands.insert(operands.begin(), "/app/" + std::filesystem::path(name).stem().string());
     if (operands.size() != 2 || std::ranges::none_of(operands, isApplicationOperand))
         return Error{"Name an existing folder, an application and a file, or two applications, as in: nesoi diff "
                      "/app/shop shop.yaml"};
+    if (std::ranges::all_of(operands, isApplicationOperand)
+        && (FolderFilePath::parse(operands[0]) || FolderFilePath::parse(operands[1])))
+        return Error{"One file of a folder can be compared only with a local file. Name the whole applications."};
     return checkInput(common, operands[isApplicationOperand(operands[0]) ? 1 : 0], "FILE");
 }
 
@@ -100,17 +112,39 @@ Result<DiffOperand, int> readApplicationOperand(CommonOptions &common, const std
         ResourceChanges(common.nodes, path, false, ResourceChanges::Schemas::WithHistory).options().schemas};
 }
 
-/// Returns an application as it would be with this file, or logs why it cannot have it and returns the exit code.
-Result<DiffOperand, int> readFileOperand(Nodes &nodes, const std::string &file, const DiffOperand &application)
+/// Returns the files of an application after a local file has replaced one of them.
+Result<FileOrFolder, Error> readIntoFolder(const std::string &file, const FolderFilePath &target,
+                                           const ConfigValue &application)
 {
     const Result<std::string, Error> bytes = readFile(file, maxBodyBytes);
     if (!bytes)
-        return logError(bytes.error().text);
-    if (const auto refusal = checkFileLimits(nodes, application.document.at("name").text, *bytes,
-                                             evidentFormatOf(file, application.document)))
+        return bytes.error();
+    const Result<Candidate, Error> candidate = FolderFileChange{target, *bytes}.candidate(application, {});
+    if (!candidate)
+        return candidate.error();
+    return FileOrFolder{candidate->bytes, ConfigFormat::Folder};
+}
+
+/// Returns an application as it would be with this file or folder, or logs why it cannot have it and returns the exit
+/// code. target: the only file of a folder that it replaces.
+Result<DiffOperand, int> readFileOperand(Nodes &nodes, const std::string &file, const DiffOperand &application,
+                                         const std::optional<FolderFilePath> &target)
+{
+    const ConfigValue &stored = application.document;
+    const Result<FileOrFolder, Error> local = target ? readIntoFolder(file, *target, stored) : readFileOrFolder(file);
+    if (!local)
+        return logError(local.error().text);
+    const std::string &name = stored.at("name").text;
+    if (isFolder(stored) != (local->format == ConfigFormat::Folder))
+        return logError("/app/" + name
+                        + (isFolder(stored) ? " is a folder. Compare it with a folder, or name one file: /app/" + name
+                                   + "/files/PATH"
+                                            : " is a single file, but " + file + " is a folder. Name a file."));
+    if (const auto refusal
+        = checkFileLimits(nodes, name, local->bytes, local->format ? local->format : evidentFormatOf(file, stored)))
         return logRefusal(*refusal);
-    const ConfigFormat format = formatOfNewFile(file, *bytes, application.document).format;
-    const Result<ConfigValue, Error> document = withConfigFile(application.document, *bytes, format);
+    const ConfigFormat format = local->format ? *local->format : formatOfNewFile(file, local->bytes, stored).format;
+    const Result<ConfigValue, Error> document = withConfigFile(stored, local->bytes, format);
     if (!document)
         return logError(file + " is not valid " + std::string(formatName(format)) + ": " + document.error().text);
     return DiffOperand{*document, application.schema};
@@ -125,8 +159,9 @@ int diffPair(CommonOptions &common, const std::vector<std::string> &operands, bo
     Result<DiffOperand, int> from = readApplicationOperand(common, application);
     if (!from)
         return from.error() == NoNode ? NoNode : WrongUsage;
-    Result<DiffOperand, int> to = isApplicationOperand(other) ? readApplicationOperand(common, other)
-                                                              : readFileOperand(common.nodes, other, *from);
+    Result<DiffOperand, int> to = isApplicationOperand(other)
+        ? readApplicationOperand(common, other)
+        : readFileOperand(common.nodes, other, *from, FolderFilePath::parse(application));
     if (!to)
         return to.error() == NoNode ? NoNode : WrongUsage;
     if (beginsWithFile)
@@ -161,13 +196,15 @@ Command makeDiffCommand(CommonOptions &common)
     command.name = "diff";
     command.synonyms = {"compare", "plan"};
     command.summary = "Compares an application with a file or another one, or checks a folder";
-    command.options = joinOptions({folderOptions(*options), {print, showSecretsOption(options->plan.showsSecrets)}});
+    command.options = joinOptions(
+        {folderOptions(*options), {folderAppsOption(*options), print, showSecretsOption(options->plan.showsSecrets)}});
     Option &operands = command.options.front();
     operands.help
         += ".\nInstead of folders: an application and a file, two\napplications, or shop.yaml alone for /app/shop";
     operands.completion = {Completion::Kind::Files};
     command.examples = {
         {"Compare an application with a file", "nesoi diff /app/shop shop.yaml"},
+        {"Compare an application that is a folder", "nesoi diff /app/web conf.d/"},
         {"Compare two applications", "nesoi diff /app/staging-shop /app/prod-shop"},
         {"Show all changes since a version", "nesoi diff /app/shop/history/3f9c2ab /app/shop"},
         {"Check a folder, and show what apply would change", "nesoi diff config"},

@@ -30,7 +30,7 @@ namespace
 /// or the token, runs a command, shows secrets, deletes, or bypasses a policy.
 std::vector<std::string> environmentKeys()
 {
-    return {"folders", "prefix", "steps", "bake", "timeout", "waves", "wave-steps", "tolerate-sites"};
+    return {"folders", "folder-apps", "prefix", "steps", "bake", "timeout", "waves", "wave-steps", "tolerate-sites"};
 }
 
 const Option &optionOfKey(const std::vector<Option> &options, const std::string &key)
@@ -51,7 +51,8 @@ Result<std::string, Error> parseEnvironmentKey(const ConfigValue &key)
     CommonOptions common;
     ApplyOptions apply;
     RolloutOptions rollout;
-    const std::vector<Option> options = joinOptions({folderOptions(apply), rolloutOptions(common, rollout, {})});
+    const std::vector<Option> options
+        = joinOptions({folderOptions(apply), {folderAppsOption(apply)}, rolloutOptions(common, rollout, {})});
     const Option &option = optionOfKey(options, key.key);
     std::string &value = *std::get<std::string *>(option.target);
     const bool isList = option.synopsis.ends_with(" LIST") && key.type == ConfigValue::Type::Array;
@@ -218,6 +219,19 @@ std::optional<Error> ProjectFile::fill(ApplyOptions &apply, const std::vector<Op
 
 } // namespace
 
+Option folderAppsOption(ApplyOptions &apply)
+{
+    return {.synopsis = "--folder-apps LIST",
+            .target = &apply.folderApps,
+            .help = "The subfolders that are applications: with\nweb,rules, the files in web/ are /app/web",
+            .checkValue = [](const std::string &value) -> std::string {
+                const auto isValid = [](const std::string &name) { return isName(name); };
+                return std::ranges::all_of(parseFolderApps(value), isValid)
+                    ? ""
+                    : "Write the names of subfolders without slashes, such as web,rules";
+            }};
+}
+
 bool loadEnvironment(CommonOptions &common, ApplyOptions &apply, RolloutOptions &rollout)
 {
     if (apply.environment.empty())
@@ -227,7 +241,8 @@ bool loadEnvironment(CommonOptions &common, ApplyOptions &apply, RolloutOptions 
     if (!problem && !file.check())
         return false;
     if (!problem)
-        problem = file.fill(apply, joinOptions({folderOptions(apply), rolloutOptions(common, rollout, {})}));
+        problem = file.fill(
+            apply, joinOptions({folderOptions(apply), {folderAppsOption(apply)}, rolloutOptions(common, rollout, {})}));
     if (problem)
         log(problem->text);
     return !problem;

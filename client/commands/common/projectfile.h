@@ -15,6 +15,9 @@
 namespace nesoi::client
 {
 
+/// Returns the option for the key `folder-apps`.
+Option folderAppsOption(ApplyOptions &apply);
+
 /// Gives the options that the command line has left out their values from the environment that it names. Reads nothing
 /// if it names none. Logs the errors, and returns whether there is none.
 [[nodiscard]] bool loadEnvironment(CommonOptions &common, ApplyOptions &apply, RolloutOptions &rollout);
