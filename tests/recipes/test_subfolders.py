@@ -7,19 +7,18 @@ from support.needs import needs
 from support.recipes import recipe
 from support.situations import SituationTest, parse_session
 
-SECTION = "guides/apply.md", "Several files in one application"
-
 
 @needs("git")
 class Subfolders(SituationTest):
     def test_a_subfolder_and_its_overlay_become_one_application(self):
         node = self.start_node()
         self.environment["NESOI_NODE"] = node.url
-        session = recipe(*SECTION, "git ls-files")
+        session = recipe("guides/apply.md", "Several files in one application", "git ls-files")
         for name in parse_session(session)[0][1].split():
             (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
             (self.folder / name).write_text("" if name.endswith(".remove") else name)
-        (self.folder / "nesoi.toml").write_text(recipe(*SECTION, "folder-apps"))
+        project = recipe("guides/apply.md", "Several files in one application", "folder-apps")
+        (self.folder / "nesoi.toml").write_text(project)
         self.shell("git init --quiet; git add base production nesoi.toml")
         self.session(session)
         self.assertEqual(node.get("/app/prod-web")["config"],
