@@ -3,6 +3,7 @@
 
 #include "base/configuration.h"
 
+#include "base/foldercontent.h"
 #include "common/files/formats/outline.h"
 #include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
@@ -13,6 +14,24 @@
 
 namespace nesoi::client
 {
+
+namespace
+{
+
+/// Takes the files of a folder with the values of their secrets. source: the same with the references.
+void setFolder(Configuration &configuration, const ConfigFile &source, const ConfigFile &resolved)
+{
+    const FolderContent stored = FolderContent::parse(source.text).value_or(FolderContent());
+    FolderContent content = FolderContent::parse(resolved.text).value_or(FolderContent());
+    for (const auto &[path, file] : content.files) {
+        if (const auto before = stored.files.find(path); before == stored.files.end() || before->second != file)
+            content.secrets.insert(path);
+    }
+    configuration.values = entriesOfFiles(content.files);
+    configuration.bytes = content.print();
+}
+
+} // namespace
 
 Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText)
 {
@@ -85,6 +104,8 @@ Result<Configuration, Error> withSecrets(Configuration configuration, const Secr
     if (isBinary) // The same value as after a start from the file alone
         configuration.values.text = file->text;
     configuration.bytes = file->bytes();
+    if (source.format == ConfigFormat::Folder)
+        setFolder(configuration, source, *file);
     configuration.secretWarnings = warnOfMisreadSecrets(source, *encoded);
     return configuration;
 }

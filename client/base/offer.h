@@ -19,7 +19,7 @@ namespace nesoi::client
 
 /// What one instance gets of an application.
 struct Configuration {
-    std::string bytes{}; ///< The file
+    std::string bytes{}; ///< The file, or what FolderContent::print() returns
     ConfigFormat format = ConfigFormat::Json;
     ConfigValue values{}; ///< With their spelling
     ConfigFormat storedFormat = format; ///< EffectiveFile::storedFormat, which decides the names of variables

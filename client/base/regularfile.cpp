@@ -26,8 +26,6 @@ namespace
 
 using FileStatus = struct stat;
 
-constexpr const char *accessListAttribute = "system.posix_acl_access";
-
 enum class Ownership { MustStay, MayChange };
 
 /// Returns false if the access control list is lost.
@@ -54,37 +52,51 @@ bool copyPermissions(const std::optional<FilePermissions> &old, int to, Ownershi
     return (keepsGroup && hasMode && keepsOwner) || ownership == Ownership::MayChange;
 }
 
+TemporaryFile createReplacement(int folder, const std::filesystem::path &path)
+{
+    if (folder == AT_FDCWD)
+        return createTemporaryFile(path.parent_path(), TemporaryFile::forReplacing);
+    const std::string name = temporaryNameFor(path);
+    unlinkat(folder, name.c_str(), 0);
+    return {name, openat(folder, name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)};
+}
+
 /// Returns errno, or 0.
-int replaceInOneStep(const std::filesystem::path &path, std::string_view bytes, Ownership ownership,
+int replaceInOneStep(int folder, const std::filesystem::path &path, std::string_view bytes, Ownership ownership,
                      const std::optional<FilePermissions> &permissions)
 {
-    const auto [temporary, file] = createTemporaryFile(path.parent_path(), TemporaryFile::forReplacing);
+    const auto [temporary, file] = createReplacement(folder, path);
     if (file < 0)
         return errno;
     int error = 0;
     if (!copyPermissions(permissions ? permissions : FilePermissions::of(path), file, ownership))
         error = EPERM;
-    else if (!writeToDescriptor(file, bytes) || fsync(file) != 0 || rename(temporary.c_str(), path.c_str()) != 0)
+    else if (!writeToDescriptor(file, bytes) || fsync(file) != 0
+             || renameat(folder, temporary.c_str(), folder, path.c_str()) != 0)
         error = errno;
     close(file);
     if (error != 0)
-        unlink(temporary.c_str());
+        unlinkat(folder, temporary.c_str(), 0);
     return error;
 }
 
 /// Returns errno, or 0.
-int overwriteInPlace(const std::filesystem::path &path, std::string_view bytes,
+int overwriteInPlace(int folder, const std::filesystem::path &path, std::string_view bytes,
                      const std::optional<FilePermissions> &permissions)
 {
-    const int file = open(path.c_str(), O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+    const int file = openat(folder, path.c_str(), O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     if (file < 0)
         return errno;
-    copyPermissions(permissions, file, Ownership::MayChange);
+    const bool isPublic = permissions && (permissions->mode & S_IROTH) != 0;
+    if (!isPublic)
+        copyPermissions(permissions, file, Ownership::MayChange);
     // Space is reserved first, so that a full disk leaves the old content.
     const off_t size = std::ssize(bytes);
     const bool hasSpace = size == 0 || fallocate(file, FALLOC_FL_KEEP_SIZE, 0, size) == 0 || errno == EOPNOTSUPP;
     const bool isWritten = hasSpace && writeToDescriptor(file, bytes) && ftruncate(file, size) == 0 && fsync(file) == 0;
     const int error = isWritten ? 0 : errno;
+    if (isPublic && isWritten) // The old content may have had a secret.
+        copyPermissions(permissions, file, Ownership::MayChange);
     close(file);
     return error;
 }
@@ -153,9 +165,9 @@ Error writeProblem(const std::string &path, int error)
             + (error == ENOENT ? " Create its folder." : "")};
 }
 
-void imitatePermissions(const std::filesystem::path &from, int to)
+void imitatePermissions(const std::optional<FilePermissions> &from, int to)
 {
-    copyPermissions(FilePermissions::of(from), to, Ownership::MayChange);
+    copyPermissions(from, to, Ownership::MayChange);
 }
 
 Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, std::string_view bytes)
@@ -167,33 +179,34 @@ Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, s
 }
 
 Result<std::string, int> writeRegularFile(const std::filesystem::path &path, std::string_view bytes,
-                                          Overwrite overwrite, const std::optional<FilePermissions> &permissions)
+                                          Overwrite overwrite, const std::optional<FilePermissions> &permissions,
+                                          int folder)
 {
     FileStatus old{};
-    const bool exists = lstat(path.c_str(), &old) == 0 && S_ISREG(old.st_mode);
+    const bool exists = fstatat(folder, path.c_str(), &old, AT_SYMLINK_NOFOLLOW) == 0 && S_ISREG(old.st_mode);
     if (exists && !permissions && old.st_size == std::ssize(bytes)) {
         if (const Result<std::string, Error> content = readFile(path, bytes.size()); content && *content == bytes)
             return std::string();
     }
     int error = EMLINK;
     if (!exists)
-        error = replaceInOneStep(path, bytes, Ownership::MayChange, permissions);
+        error = replaceInOneStep(folder, path, bytes, Ownership::MayChange, permissions);
     else if (overwrite == Overwrite::Always)
-        error = overwriteInPlace(path, bytes, permissions);
+        error = overwriteInPlace(folder, path, bytes, permissions);
     else if (old.st_nlink <= 1)
-        error = replaceInOneStep(path, bytes, Ownership::MustStay, permissions);
+        error = replaceInOneStep(folder, path, bytes, Ownership::MustStay, permissions);
     if (error == 0)
         return std::string();
     const std::string reason = reasonToOverwrite(error, overwrite);
     if (!exists || overwrite == Overwrite::Always || reason.empty())
         return error;
 
-    error = overwriteInPlace(path, bytes, permissions);
+    error = overwriteInPlace(folder, path, bytes, permissions);
     if (error == 0)
         return path.string() + " is overwritten in place instead of being replaced atomically, because " + reason + '.';
     if (error != EACCES)
         return error;
-    if (const int lastError = replaceInOneStep(path, bytes, Ownership::MayChange, permissions); lastError != 0)
+    if (const int lastError = replaceInOneStep(folder, path, bytes, Ownership::MayChange, permissions); lastError != 0)
         return isLackOfSpace(lastError) ? lastError : error;
     return path.string() + " was not writable, so it is now a new file of this user. Check its group and permissions.";
 }

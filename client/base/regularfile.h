@@ -5,6 +5,7 @@
 
 #include "base/document.h"
 
+#include <fcntl.h>
 #include <sys/types.h>
 
 #include <cerrno>
@@ -19,6 +20,7 @@ namespace nesoi::client
 
 /// The extended attribute that names the format of a file. A replaced file loses it.
 inline constexpr const char *formatAttribute = "user.nesoi.format";
+inline constexpr const char *accessListAttribute = "system.posix_acl_access";
 
 struct FilePermissions {
     uid_t owner = 0;
@@ -36,8 +38,8 @@ bool writeToDescriptor(int file, std::string_view bytes);
 /// Returns the problem for a value of errno.
 Error writeProblem(const std::string &path, int error);
 
-/// Gives a new file the owner and the permissions of a regular file as far as possible, and never wider ones.
-void imitatePermissions(const std::filesystem::path &from, int to);
+/// Gives a new file the owner and the permissions of another one as far as possible, and never wider ones.
+void imitatePermissions(const std::optional<FilePermissions> &from, int to);
 
 /// Gives a regular file new content. It keeps its owner, permissions, extended attributes and hard links. Only this
 /// user can read a new file. path: absolute, and no symbolic link.
@@ -54,8 +56,10 @@ enum class Overwrite {
 };
 
 /// Like the function above, but its error is a value of errno. permissions: replace those that the file has.
+/// folder: a descriptor of a folder that is locked. The path is then a name in it, and the permissions are required.
 Result<std::string, int> writeRegularFile(const std::filesystem::path &path, std::string_view bytes,
-                                          Overwrite overwrite, const std::optional<FilePermissions> &permissions = {});
+                                          Overwrite overwrite, const std::optional<FilePermissions> &permissions = {},
+                                          int folder = AT_FDCWD);
 
 inline bool isLackOfSpace(int error)
 {

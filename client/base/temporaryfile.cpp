@@ -22,15 +22,16 @@ void removeIfUnlocked(const std::filesystem::path &path)
     constexpr std::time_t maxSecondsUntilLock = 3600;
     using Status = struct stat;
     Status status{};
-    if (lstat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode))
+    if (lstat(path.c_str(), &status) != 0 || !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode)))
         return;
-    if (status.st_size == 0 && status.st_mtime > std::time(nullptr) - maxSecondsUntilLock)
+    std::error_code error;
+    if (std::filesystem::is_empty(path, error) && status.st_mtime > std::time(nullptr) - maxSecondsUntilLock)
         return; // It may be so new that it has no lock yet.
     const int file = open(path.c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     if (file < 0)
         return;
     if (flock(file, LOCK_SH | LOCK_NB) == 0)
-        unlink(path.c_str());
+        std::filesystem::remove_all(path, error);
     close(file);
 }
 
@@ -43,6 +44,16 @@ TemporaryFile createTemporaryFile(const std::filesystem::path &folder, const cha
     if (file.descriptor >= 0)
         flock(file.descriptor, LOCK_EX | LOCK_NB);
     return file;
+}
+
+TemporaryFile createTemporaryFolder(const std::filesystem::path &parent)
+{
+    TemporaryFile folder{.path = parent / (TemporaryFile::forVerifying + std::string("XXXXXX"))};
+    if (mkdtemp(folder.path.data()) != nullptr)
+        folder.descriptor = open(folder.path.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    if (folder.descriptor >= 0)
+        flock(folder.descriptor, LOCK_EX | LOCK_NB);
+    return folder;
 }
 
 void removeAbandonedFiles(const std::filesystem::path &folder)

@@ -24,6 +24,15 @@ struct TemporaryFile {
 TemporaryFile createTemporaryFile(const std::filesystem::path &folder, const char *prefix,
                                   const std::string &extension = {});
 
+/// Like createTemporaryFile(), but creates a folder for a verification.
+TemporaryFile createTemporaryFolder(const std::filesystem::path &parent);
+
+/// Returns the hidden name under which an entry is prepared in a folder that is locked.
+inline std::string temporaryNameFor(const std::string &name)
+{
+    return '.' + name + ".nesoi-new";
+}
+
 /// Removes the temporary files that killed processes have left in a folder. They may contain secrets.
 void removeAbandonedFiles(const std::filesystem::path &folder);
 

@@ -20,7 +20,8 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
     return {
         {"--app NAME[=FILE]",
          &arguments.applications,
-         "Writes the configuration of this application to the\nfile before the program starts and after each change",
+         "Writes the configuration of this application to the\nfile or folder before the program starts and "
+         "after\neach change",
          {.kind = Completion::Kind::Paths, .words = {"/app/*"}, .root = "/app/", .hasFileAfterSign = true}},
         {"--template IN=OUT",
          &arguments.templates,
@@ -194,6 +195,8 @@ Command makeRunCommand(CommonOptions &common)
          "nesoi run --app shop=/etc/shop.yml --on-change HUP --fallback 5m -- ./shop-server"},
         {"Configure a service that systemd runs",
          "nesoi run --app web=/etc/nginx/conf.d/web.conf --reload \"systemctl reload nginx\""},
+        {"Deliver a folder of files that change together",
+         "nesoi run --app web=/etc/nginx/conf.d/ --verify-in-place \"nginx -t\" --reload \"nginx -s reload\""},
         {"Pass the configuration as variables",
          "nesoi run --app shop --env SHOP_ --on-change restart --splay 1m -- ./shop-server"},
         {"Register the program while it accepts connections",

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "net/offline.h"
+#include "base/foldercontent.h"
+#include "base/output.h"
 #include "base/regularfile.h"
 #include "base/temporaryfile.h"
 #include "common/files/formats/outline.h"
@@ -279,6 +281,10 @@ std::optional<Configuration> readLastFile(const std::string &file)
 
 std::optional<Configuration> parseLastFile(const std::string &bytes, ConfigFormat format)
 {
+    if (format == ConfigFormat::Folder) {
+        const std::optional<FolderContent> folder = bytes.empty() ? std::nullopt : FolderContent::parse(bytes);
+        return folder ? std::optional(Configuration{bytes, format, entriesOfFiles(folder->files)}) : std::nullopt;
+    }
     if (bytes.size() > maxDeliveredBytes)
         return std::nullopt;
     const std::string text = decodeText(bytes).text;
@@ -286,6 +292,18 @@ std::optional<Configuration> parseLastFile(const std::string &bytes, ConfigForma
     if (!source)
         return std::nullopt;
     return Configuration{.bytes = bytes, .format = format, .values = std::move(source->values)};
+}
+
+bool keepEditedFile(const std::string &file, const std::optional<std::string> &edit)
+{
+    const std::string copy = edit ? SideFile(cacheEntryOf(file, "edited")).writeOutsideFolder(*edit) : "";
+    if (!copy.empty())
+        log("The edit of " + file + " is kept in " + copy + '.');
+    else
+        log("Warning: The edit of " + file + " is overwritten without a copy, because "
+            + (edit ? "neither the cache nor a temporary folder can be written."
+                    : "it is too large or cannot be read."));
+    return !copy.empty();
 }
 
 bool keepGoodFile(const std::string &file, const Configuration &good)

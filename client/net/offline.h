@@ -95,6 +95,9 @@ std::optional<Configuration> readLastFile(const std::string &file);
 /// Returns the configuration in the bytes of such a file, unless they are damaged.
 std::optional<Configuration> parseLastFile(const std::string &bytes, ConfigFormat format);
 
+/// Copies an edit outside the program's folder, and logs the result. edit: nothing if it cannot be read.
+bool keepEditedFile(const std::string &file, const std::optional<std::string> &edit);
+
 /// Keeps the good version of a regular file before that gets a candidate: in a hidden file beside it, or else in the
 /// cache. While this copy exists, the file is not to be trusted. Returns false if it cannot be written.
 [[nodiscard]] bool keepGoodFile(const std::string &file, const Configuration &good);

@@ -16,6 +16,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <filesystem>
 #include <functional>
 #include <optional>
 #include <tuple>
@@ -153,7 +154,8 @@ void runCommandKeeper(ProgramStart start, const std::string &temporaryFile, pid_
         kill(*started, SIGKILL);
     if (!start.controlsService)
         killOwnDescendants();
-    unlink(temporaryFile.c_str());
+    std::error_code error;
+    std::filesystem::remove_all(temporaryFile, error);
     reportNumber(pipe, code.value_or(128 + SIGKILL));
     kill(-getpid(), SIGKILL); // This also works without /proc.
 }

@@ -8,7 +8,6 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <optional>
 #include <utility>
 
@@ -103,6 +102,8 @@ Controller::Files ApplicationSet::follow()
     Controller::Files files = m_admission.hasSettled() ? Controller::Files::Current : Controller::Files::Unavailable;
     for (const TemplateFile &file : m_templates)
         files = std::min(files, file.state());
+    if (isMixed() && m_controller.program() != Controller::Program::Waiting) // The write before a start may repair it.
+        return Controller::Files::Unavailable;
     return files;
 }
 
@@ -125,7 +126,7 @@ void ApplicationSet::write(const Controller::Plan &plan)
         isWritten &= !watch.isDelivered() || watch.write(*version, isStart);
         ++version;
     }
-    if (!writeTemplates(isStart) || !isWritten)
+    if (!writeTemplates(isStart) || !isWritten || isMixed())
         m_controller.writeFailed(plan, Clock::now());
 }
 
@@ -169,14 +170,6 @@ bool ApplicationSet::blameRenderings(const RefusedVersion &failure)
 {
     return callAll(m_templates, &TemplateFile::withdrawSuspicion)
         || callAll(m_templates, &TemplateFile::holdBack, failure);
-}
-
-bool ApplicationSet::hasFiles() const
-{
-    return std::ranges::all_of(m_files, [](const DeliveredFile *file) {
-        std::error_code error;
-        return file->path().empty() || file->isStream() || std::filesystem::is_regular_file(file->path(), error);
-    });
 }
 
 std::vector<std::string> ApplicationSet::variables() const

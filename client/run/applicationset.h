@@ -45,8 +45,10 @@ public:
     void releaseRenderings() { std::ranges::for_each(m_templates, &TemplateFile::release); }
     [[nodiscard]] bool owesReload() const { return std::ranges::any_of(m_files, &DeliveredFile::owesReload); }
     [[nodiscard]] bool isOutOfSpace() const { return std::ranges::any_of(m_files, &DeliveredFile::isOutOfSpace); }
+    /// Returns whether a folder has files of two versions, because neither a write nor its undoing has worked.
+    [[nodiscard]] bool isMixed() const { return std::ranges::any_of(m_files, &DeliveredFile::isMixed); }
     /// Returns whether all files exist, whatever they contain.
-    [[nodiscard]] bool hasFiles() const;
+    [[nodiscard]] bool hasFiles() const { return std::ranges::all_of(m_files, &DeliveredFile::exists); }
 
     /// Returns the environment variables of the written versions.
     [[nodiscard]] std::vector<std::string> variables() const;

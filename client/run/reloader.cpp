@@ -56,6 +56,8 @@ void Reloader::run()
         && processIdentity(std::atoi(m_earlierCommand.c_str())) == m_earlierCommand)
         return m_startTimer.start(100ms);
     m_applications.restoreEditedFiles();
+    if (m_applications.isMixed())
+        return m_startTimer.start(1s);
     std::vector<std::string> command = m_options.reloadCommand;
     // If the service is ordered after the unit of this process, systemd lets its jobs wait until that has stopped.
     if (m_isStopping && std::filesystem::path(command.front()).filename() == "systemctl")

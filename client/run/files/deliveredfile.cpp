@@ -3,6 +3,7 @@
 
 #include "run/files/deliveredfile.h"
 #include "base/output.h"
+#include "run/files/writetarget.h"
 
 #include <filesystem>
 #include <tuple>
@@ -12,32 +13,81 @@ namespace nesoi::client
 {
 
 DeliveredFile::DeliveredFile(EventLoop &loop, std::string path, const RunOptions &options)
-    : m_path(std::move(path))
+    : m_loop(loop)
+    , m_path(std::move(path))
+    , m_anchor(m_path)
     , m_options(options)
     , m_file(loop, m_path, options.overwrite, options.keepsEdits)
     , m_edits(m_path)
 {
 }
 
+DeliveredFile::DeliveredFile(EventLoop &loop, const RunOptions::Application &application, const RunOptions &options)
+    : DeliveredFile(loop, application.file, options)
+{
+    m_application = &application;
+    if (namesFolder(m_path))
+        becomeFolder();
+}
+
+void DeliveredFile::becomeFolder()
+{
+    m_folder.emplace(m_loop, *m_application, m_options);
+    m_anchor = anchorOfFolder(*m_application);
+}
+
+std::optional<Error> DeliveredFile::prepare(bool isFolder)
+{
+    if (m_application == nullptr || m_path.empty() || (!isFolder && !m_folder))
+        return std::nullopt;
+    m_hasOtherKind = !isFolder;
+    if (std::optional<Error> problem = checkKind(*m_application, isFolder, m_options))
+        return problem;
+    if (!m_folder) {
+        becomeFolder();
+        start();
+    }
+    return m_folder->create();
+}
+
+bool DeliveredFile::exists() const
+{
+    std::error_code error;
+    if (m_folder)
+        return std::filesystem::is_directory(m_path, error) && !isMixed() && !m_hasOtherKind;
+    return m_path.empty() || isStream() || std::filesystem::is_regular_file(m_path, error);
+}
+
+bool DeliveredFile::allowsStartWithLastFile() const
+{
+    const bool hasLast = m_folder ? content() && !isMixed() : recordedFormat(m_path).has_value();
+    return (isOutOfSpace() || target().writeError() == EROFS) && m_options.hasProgram() && hasLast;
+}
+
+std::string DeliveredFile::position() const
+{
+    return m_folder ? SideFile(m_anchor, "version").read().value_or("") : recordedPosition(m_path);
+}
+
 void DeliveredFile::start()
 {
     if (!isRegular())
         return;
-    m_file.start();
+    target().start();
     if (const std::optional<std::string> kept = placementFile().read()) {
         m_placement = Placement{.before = kept->empty() ? std::nullopt : std::optional(kept->substr(1))};
         const WatchedFile::Content before = m_placement->before;
         putBack();
-        m_file.expect(before);
+        target().expect(before);
     }
     if (m_options.keepsEdits)
         recallBase();
     else
         m_edits.remove();
-    m_owesReload = m_options.reloads() && reloadMarkOf(m_path).read();
+    m_owesReload = m_options.reloads() && reloadMarkOf(m_anchor).read();
     if (m_options.reloads())
         m_loaded = m_original = content();
-    m_hasLeftover = readGoodFile(m_path).has_value();
+    m_hasLeftover = readGoodFile(m_anchor).has_value();
     if (m_options.hasProgram())
         dropLeftover();
 }
@@ -58,7 +108,7 @@ void DeliveredFile::recallBase()
 
 void DeliveredFile::noteBase(const Configuration &content, const std::string &position)
 {
-    if (m_options.keepsEdits && isRegular() && m_file.expected() == content.bytes)
+    if (m_options.keepsEdits && isRegular() && target().expected() == content.bytes)
         m_edits.setBase({content.bytes, content.format, content.version, position});
 }
 
@@ -66,7 +116,7 @@ void DeliveredFile::noteBase(const Configuration &content, const std::string &po
 std::optional<std::string> DeliveredFile::keptEdit()
 {
     const std::optional<EditMemory::Base> &base = m_edits.base();
-    if (!base || (!m_placement && !m_file.compare()) || m_file.expected() != base->bytes)
+    if (!base || (!m_placement && !target().compare()) || target().expected() != base->bytes)
         return std::nullopt;
     std::optional<std::string> edit = m_placement ? m_placement->before : m_file.readEdit();
     return edit != base->bytes && edit != "" ? std::move(edit) : std::nullopt;
@@ -75,7 +125,7 @@ std::optional<std::string> DeliveredFile::keptEdit()
 /// A program that saves its settings before it exits would replace the new version with the old values.
 void DeliveredFile::undoEditOfStoppingProgram()
 {
-    if (!m_bytesForRestart || !m_edits.base() || m_placement || m_file.read() == m_bytesForRestart)
+    if (!m_bytesForRestart || !m_edits.base() || m_placement || target().read() == m_bytesForRestart)
         return;
     const std::optional<Error> problem = writeSafely(*m_bytesForRestart, Overwrite::AlsoIfDiskIsFull);
     log(problem ? problem->text : m_path + " is restored, because it was edited before the program could load it.");
@@ -110,13 +160,15 @@ std::optional<Error> DeliveredFile::write(const Configuration &content, bool isN
         m_position = position;
     recordVersion();
     noteBase(content, m_position);
-    removeGoodFile(m_path);
+    removeGoodFile(m_anchor);
     return std::nullopt;
 }
 
 void DeliveredFile::recordVersion() const
 {
-    if (!m_format || m_file.isDisplaced())
+    if (m_folder && !m_position.empty())
+        std::ignore = SideFile(m_anchor, "version").write(m_position);
+    if (m_folder || !m_format || m_file.isDisplaced())
         return;
     recordFormat(m_path, *m_format);
     if (!m_position.empty())
@@ -125,7 +177,7 @@ void DeliveredFile::recordVersion() const
 
 bool DeliveredFile::isEdited()
 {
-    const bool differs = m_placement ? m_placement->before != m_file.expected() : m_file.compare();
+    const bool differs = m_placement ? m_placement->before != target().expected() : target().compare();
     return differs && !keptEdit();
 }
 
@@ -144,13 +196,13 @@ void DeliveredFile::restoreIfEdited()
 std::optional<Error> DeliveredFile::writeGood(const Configuration &content, Overwrite overwrite)
 {
     std::optional<Error> problem = replace(content, overwrite);
-    const std::optional<Configuration> good = problem && !isStream() ? readGoodFile(m_path) : std::nullopt;
+    const std::optional<Configuration> good = problem && !isStream() ? readGoodFile(m_anchor) : std::nullopt;
     if (!good)
         return problem;
-    removeGoodFile(m_path);
+    removeGoodFile(m_anchor);
     problem = replace(content, overwrite);
     if (problem)
-        std::ignore = keepGoodFile(m_path, *good);
+        std::ignore = keepGoodFile(m_anchor, *good);
     return problem;
 }
 
@@ -159,7 +211,7 @@ std::optional<Error> DeliveredFile::writeCandidate(const Configuration &content,
 {
     if (m_path.empty() || !isNeeded)
         return std::nullopt;
-    if (!isStream() && !keepGoodFile(m_path, good))
+    if (!isStream() && !keepGoodFile(m_anchor, good))
         return copyProblem("rollout");
     return replace(content, Overwrite::IfIrreplaceable);
 }
@@ -176,17 +228,18 @@ std::optional<Error> DeliveredFile::replace(const Configuration &next, Overwrite
             noteBase(next, {});
         }
     }
-    if (m_file.expected() == next.bytes && keptEdit()) {
+    if (target().expected() == next.bytes && keptEdit()) {
         putBack();
         return std::nullopt;
     }
-    if (!m_placement && !m_file.expected() && isRegular()) // The file may have been created since the start.
-        m_file.adopt();
+    if (!m_placement && !target().expected() && isRegular()) // The file may have been created since the start.
+        target().adopt();
     std::optional<std::string> before = content();
-    const bool isThere = !m_options.hasProgram() && before == next.bytes && !isEdited();
+    const bool isThere = !m_options.hasProgram()
+        && (m_folder && !m_placement ? m_folder->has(next.bytes) : before == next.bytes && !isEdited());
     if (!isThere && m_options.reloads() && !std::exchange(m_owesReload, true) && isRegular()) {
         m_loaded = std::move(before);
-        std::ignore = reloadMarkOf(m_path).write({});
+        std::ignore = reloadMarkOf(m_anchor).write({});
     }
     std::optional<Error> problem
         = m_options.keepsEdits && isRegular() ? changeBase(next, overwrite) : writeSafely(next.bytes, overwrite);
@@ -199,11 +252,11 @@ std::optional<Error> DeliveredFile::replace(const Configuration &next, Overwrite
 std::optional<Error> DeliveredFile::changeBase(const Configuration &next, Overwrite overwrite)
 {
     const std::optional<EditMemory::Base> base = m_edits.base();
-    const std::optional<std::string> before = m_file.read();
+    const std::optional<std::string> before = target().read();
     const std::optional<std::string> edit = m_edits.earlierEditOf(next);
     m_edits.leaveBase(keptEdit(), next.version);
     if (std::optional<Error> problem = writeSafely(edit.value_or(next.bytes), overwrite)) {
-        if (base && m_file.read() == before) // Otherwise a part of the file is overwritten, which is no edit.
+        if (base && target().read() == before) // Otherwise a part of the file is overwritten, which is no edit.
             m_edits.setBase(*base);
         return problem;
     }
@@ -221,20 +274,21 @@ std::optional<Error> DeliveredFile::changeBase(const Configuration &next, Overwr
 /// write.
 std::optional<Error> DeliveredFile::writeSafely(const std::string &bytes, Overwrite overwrite)
 {
-    if (m_options.overwrite == Overwrite::Always && !m_placement && m_file.read().value_or(bytes) != bytes) {
+    if (m_options.overwrite == Overwrite::Always && !m_folder && !m_placement
+        && target().read().value_or(bytes) != bytes) {
         std::ignore = placementFile().write('\n' + bytes);
-        std::optional<Error> problem = m_file.write(bytes, overwrite);
+        std::optional<Error> problem = target().write(bytes, overwrite);
         placementFile().remove();
         if (!isOutOfSpace()) // Otherwise the copy may have had the last free space.
             return problem;
     }
-    return m_file.write(bytes, overwrite);
+    return target().write(bytes, overwrite);
 }
 
 /// Returns what the file has apart from a placement or an edit, or nothing if it is missing.
 std::optional<std::string> DeliveredFile::content() const
 {
-    return isRegular() ? m_file.expected() : std::nullopt;
+    return isRegular() ? target().expected() : std::nullopt;
 }
 
 void DeliveredFile::confirmLoad()
@@ -242,7 +296,7 @@ void DeliveredFile::confirmLoad()
     m_loaded.reset();
     m_bytesForRestart.reset();
     if (std::exchange(m_owesReload, false) && isRegular())
-        reloadMarkOf(m_path).remove();
+        reloadMarkOf(m_anchor).remove();
 }
 
 std::optional<Error> DeliveredFile::writeBack(const std::optional<std::string> &bytes, bool isNeeded)
@@ -253,7 +307,7 @@ std::optional<Error> DeliveredFile::writeBack(const std::optional<std::string> &
         = write({bytes.value_or(""), ConfigFormat::Text}, true, {}, Overwrite::AlsoIfDiskIsFull);
     if (!bytes) {
         m_edits.leaveBase(std::nullopt, {});
-        m_file.write(std::nullopt, Overwrite::IfIrreplaceable);
+        target().write(std::nullopt, Overwrite::IfIrreplaceable);
     }
     return problem;
 }
@@ -262,7 +316,7 @@ bool DeliveredFile::restoreGoodFile()
 {
     putBack();
     undoEditOfStoppingProgram();
-    const std::optional<Configuration> good = isRegular() ? readGoodFile(m_path) : std::nullopt;
+    const std::optional<Configuration> good = isRegular() ? readGoodFile(m_anchor) : std::nullopt;
     if (!good)
         return false;
     const std::optional<Error> problem = write(*good, true, {}, Overwrite::AlsoIfDiskIsFull);
@@ -273,12 +327,12 @@ bool DeliveredFile::restoreGoodFile()
 void DeliveredFile::keepCandidate() const
 {
     if (isRegular())
-        removeGoodFile(m_path);
+        removeGoodFile(m_anchor);
 }
 
 void DeliveredFile::warnIfPublic()
 {
-    if (std::exchange(m_hasCheckedMode, true) || !isRegular())
+    if (std::exchange(m_hasCheckedMode, true) || !isRegular() || m_folder)
         return;
     m_file.compare();
     if (m_file.permissions() && (m_file.permissions()->mode & S_IROTH) != 0)
@@ -290,19 +344,19 @@ std::optional<Error> DeliveredFile::place(const std::string &bytes)
     if (!isRegular() || hasPlaced(bytes))
         return std::nullopt;
     if (!m_placement) {
-        if (std::error_code error; !m_file.read() && std::filesystem::exists(m_path, error))
+        if (std::error_code error; !m_folder && !m_file.read() && std::filesystem::exists(m_path, error))
             restoreIfEdited(); // A link or a huge edit could not be put back.
-        std::optional<std::string> before = m_file.read();
-        if (before == bytes)
+        std::optional<std::string> before = target().read();
+        if (m_folder ? m_folder->has(bytes) : before == bytes)
             return std::nullopt;
-        if (std::error_code error; !before && std::filesystem::exists(m_path, error))
+        if (std::error_code error; !m_folder && !before && std::filesystem::exists(m_path, error))
             return Error{m_path + " cannot be read, so it could not be put back after the verification."};
         m_placement = Placement{.before = std::move(before)};
         if (!keepPlacement() && !std::exchange(m_hasWarned, true))
             log(copyProblem("verification").text);
     }
     m_placement->bytes = bytes;
-    std::optional<Error> problem = m_file.place(bytes);
+    std::optional<Error> problem = target().place(bytes);
     if (problem) // A part of the file may be overwritten.
         putBack();
     return problem;
@@ -320,10 +374,10 @@ void DeliveredFile::putBack()
         return;
     m_placement->bytes.reset();
     const std::optional<std::string> &before = m_placement->before;
-    std::optional<Error> problem = m_file.putBack(before);
+    std::optional<Error> problem = target().putBack(before);
     placementFile().remove();
     if (problem) // The copy may have had the last free space.
-        problem = m_file.putBack(before);
+        problem = target().putBack(before);
     if (!problem) {
         m_placement.reset();
         return;
@@ -334,11 +388,13 @@ void DeliveredFile::putBack()
 
 std::optional<Configuration> DeliveredFile::readLast()
 {
-    if (!isRegular() || m_placement || readGoodFile(m_path))
+    if (!isRegular() || m_placement || readGoodFile(m_anchor))
         return std::nullopt;
     if (keptEdit()) // Otherwise the stored version would count as a change when a node responds.
         return parseLastFile(m_edits.base()->bytes, m_edits.base()->format);
-    m_file.adopt();
+    target().adopt();
+    if (m_folder)
+        return isMixed() ? std::nullopt : parseLastFile(content().value_or(""), ConfigFormat::Folder);
     std::optional<Configuration> last = readLastFile(m_path);
     if (last && last->warning.empty())
         m_format = last->format;
@@ -349,6 +405,18 @@ Error DeliveredFile::copyProblem(const std::string &occasion) const
 {
     return {"No copy of " + m_path + " can be kept during the " + occasion
             + ". Make its folder writable, or set XDG_CACHE_HOME to a folder of this user with free space."};
+}
+
+std::optional<Error> checkKind(const RunOptions::Application &application, bool isFolder, const RunOptions &options)
+{
+    if (!isFolder)
+        return Error{application.file + " cannot be written: it is a folder. Name a file, because /app/"
+                     + application.name + " is one."};
+    if (options.keepsEdits)
+        return Error{"--keep-edits does not work with a folder, and /app/" + application.name
+                     + " is one. Remove the option."};
+    const Result<WriteTarget, Error> target = WriteTarget::checked(withoutEndSlash(application.file), true);
+    return target ? std::nullopt : std::optional(target.error());
 }
 
 bool wouldKeepEdit(const std::string &path, const std::string &bytes)

@@ -7,6 +7,7 @@
 #include "net/offline.h"
 #include "run/files/editmemory.h"
 #include "run/files/watchedfile.h"
+#include "run/files/watchedfolder.h"
 #include "run/run.h"
 
 #include <optional>
@@ -15,7 +16,7 @@
 namespace nesoi::client
 {
 
-/// The file of an application or a template, as the program reads it.
+/// The file of an application or a template, as the program reads it. A folder counts as one file.
 ///
 /// While it has a candidate, or bytes that are placed for a verification, a SideFile has what it must return to. So the
 /// next start can repair it if this process is killed. Another one exists while the file waits for a reload command.
@@ -26,6 +27,17 @@ class DeliveredFile
 public:
     /// path: empty if there is no file. Then all functions succeed without any effect.
     DeliveredFile(EventLoop &loop, std::string path, const RunOptions &options);
+    /// Its path may also be a folder.
+    DeliveredFile(EventLoop &loop, const RunOptions::Application &application, const RunOptions &options);
+
+    /// Call it before an application is written or placed. Refuses a folder for a file, and a file for a folder. A
+    /// missing path becomes what the application is.
+    [[nodiscard]] std::optional<Error> prepare(bool isFolder);
+    [[nodiscard]] bool isFolder() const { return m_folder.has_value(); }
+    /// Returns whether a folder has files of two versions, which the program must not get. Each access tries a repair.
+    [[nodiscard]] bool isMixed() const { return m_folder && m_folder->isMixed(); }
+    /// Returns whether there is something that the program can read, whatever it contains.
+    [[nodiscard]] bool exists() const;
 
     /// Repairs what a killed process has left. But a service that is still running keeps its candidate, which may have
     /// been promoted, until the first write or dropLeftover().
@@ -42,12 +54,9 @@ public:
     /// Like write(), but keeps the good version first.
     std::optional<Error> writeCandidate(const Configuration &content, const Configuration &good, bool isNeeded);
     /// Returns whether the last write to the file has failed because of a full disk or a quota.
-    [[nodiscard]] bool isOutOfSpace() const { return m_file.isOutOfSpace(); }
+    [[nodiscard]] bool isOutOfSpace() const { return isLackOfSpace(target().writeError()); }
     /// Returns whether the program may start although that write has failed. Other causes need a correction.
-    [[nodiscard]] bool allowsStartWithLastFile() const
-    {
-        return m_file.hasDiskProblem() && m_options.hasProgram() && recordedFormat(m_path);
-    }
+    [[nodiscard]] bool allowsStartWithLastFile() const;
     /// Puts the good version back if the file may have a candidate or placed bytes. Returns whether it had the former.
     bool restoreGoodFile();
     /// The candidate has become the good version.
@@ -58,7 +67,7 @@ public:
     [[nodiscard]] bool isEdited();
     /// Undoes that, unless bytes are placed. Call it before the program is made to read its files. Logs a failure.
     void restoreIfEdited();
-    [[nodiscard]] bool hasKnownEdit() const { return m_file.hasKnownEdit(); }
+    [[nodiscard]] bool hasKnownEdit() const { return target().hasKnownEdit(); }
 
     /// The file is about to get a secret. It keeps its mode, because the program may read it as another user.
     void warnIfPublic();
@@ -82,6 +91,10 @@ public:
     /// as it is, even with an edit. So call this only while the program has no configuration.
     [[nodiscard]] std::optional<Configuration> readLast();
     [[nodiscard]] const std::string &path() const { return m_path; }
+    /// Returns the file after which each SideFile is named.
+    [[nodiscard]] const std::string &anchor() const { return m_anchor; }
+    /// Returns the last position of write(), even from an earlier run, or an empty string.
+    [[nodiscard]] std::string position() const;
     /// Returns whether the path names, or will name, a file that stores its content.
     [[nodiscard]] bool isRegular() const { return !m_path.empty() && !isStream(); }
     [[nodiscard]] bool isStream() const { return m_file.isStream(); }
@@ -92,6 +105,12 @@ private:
         std::optional<std::string> before{}; ///< Nothing if the file did not exist
     };
 
+    [[nodiscard]] WatchedPath &target() { return m_folder ? static_cast<WatchedPath &>(*m_folder) : m_file; }
+    [[nodiscard]] const WatchedPath &target() const
+    {
+        return m_folder ? static_cast<const WatchedPath &>(*m_folder) : m_file;
+    }
+    void becomeFolder();
     [[nodiscard]] std::optional<Error> writeGood(const Configuration &content, Overwrite overwrite);
     [[nodiscard]] std::optional<Error> replace(const Configuration &next, Overwrite overwrite);
     void recallBase();
@@ -103,12 +122,17 @@ private:
     [[nodiscard]] std::optional<Error> writeSafely(const std::string &bytes, Overwrite overwrite);
     void recordVersion() const;
     [[nodiscard]] bool keepPlacement() const;
-    [[nodiscard]] SideFile placementFile() const { return {m_path, "placed"}; }
+    [[nodiscard]] SideFile placementFile() const { return {m_anchor, "placed"}; }
     [[nodiscard]] Error copyProblem(const std::string &occasion) const;
 
+    EventLoop &m_loop;
     std::string m_path;
+    std::string m_anchor;
+    const RunOptions::Application *m_application = nullptr; ///< Null for a template
     const RunOptions &m_options;
     WatchedFile m_file;
+    std::optional<WatchedFolder> m_folder; ///< Stands in for m_file
+    bool m_hasOtherKind = false; ///< The last application was a file.
     EditMemory m_edits; ///< Has no base without --keep-edits
     /// With --keep-edits, what the file must have when the pending restart of the program ends
     std::optional<std::string> m_bytesForRestart;
@@ -122,6 +146,15 @@ private:
     bool m_hasWarned = false; ///< That a placement cannot be kept
     bool m_hasCheckedMode = false;
 };
+
+/// Returns DeliveredFile::anchor() of a folder. Its hidden files are inside it, because it may be the only volume.
+inline std::string anchorOfFolder(const RunOptions::Application &application)
+{
+    return application.file + '/' + application.name + ".folder";
+}
+
+/// Returns why the application and its path do not go together. At least one of them must be a folder.
+std::optional<Error> checkKind(const RunOptions::Application &application, bool isFolder, const RunOptions &options);
 
 /// Returns the file that exists while DeliveredFile::owesReload().
 inline SideFile reloadMarkOf(const std::string &path)

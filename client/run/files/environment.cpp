@@ -62,7 +62,9 @@ Environment::Environment(std::string prefix)
 
 void Environment::add(const std::string &application, const Configuration &configuration)
 {
-    if (configuration.values.type == ConfigValue::Type::Object)
+    if (configuration.format == ConfigFormat::Folder)
+        m_folders.push_back(application);
+    else if (configuration.values.type == ConfigValue::Type::Object)
         addMembers(application, configuration.storedFormat, configuration.values, {});
     else
         m_withoutKeys.push_back(application);
@@ -125,6 +127,8 @@ void Environment::logOmissions(const std::vector<std::string> &command) const
         log("--env passes no variables for " + application
             + ", because its configuration has no top-level keys: it is plain text, a list, or YAML with several "
               "documents.");
+    for (const std::string &application : m_folders)
+        log("--env passes no variables for " + application + ", because it is a folder.");
     Omissions omissions;
     selectVariables(command, omissions);
     omissions.messages.insert(omissions.messages.end(), m_omissions.messages.begin(), m_omissions.messages.end());

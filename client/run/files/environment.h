@@ -54,6 +54,7 @@ private:
     std::map<std::string, Variable> m_variables; ///< By name
     Omissions m_omissions;
     std::vector<std::string> m_withoutKeys; ///< Applications
+    std::vector<std::string> m_folders; ///< The applications that are folders
     std::vector<std::string> m_unexpanded; ///< Keys whose values have a ${NAME}
 };
 

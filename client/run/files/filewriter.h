@@ -6,7 +6,6 @@
 #include "base/regularfile.h"
 #include "net/eventloop.h"
 
-#include <cerrno>
 #include <optional>
 #include <string>
 
@@ -26,10 +25,8 @@ public:
     /// Returns why this failed. A FIFO gets the bytes later, when it has a reader.
     std::optional<Error> write(const std::string &bytes, Overwrite overwrite = Overwrite::IfIrreplaceable,
                                const std::optional<FilePermissions> &permissions = {});
-    /// Returns whether the last write has failed because of a full disk or a quota.
-    [[nodiscard]] bool isOutOfSpace() const { return isLackOfSpace(m_error); }
-    /// Returns whether the disk is the cause, because it is full or read-only, and not the path or the permissions.
-    [[nodiscard]] bool hasDiskProblem() const { return isOutOfSpace() || m_error == EROFS; }
+    /// Returns the errno of the last write to a regular file, or 0.
+    [[nodiscard]] int error() const { return m_error; }
 
     /// Returns whether the path names something that does not store its content: a device, a FIFO or a descriptor.
     [[nodiscard]] bool isStream() const;
@@ -41,7 +38,7 @@ private:
     std::string m_path;
     Overwrite m_overwrite;
     std::string m_warning; ///< The last one that was logged
-    int m_error = 0; ///< errno of the last write to a regular file
+    int m_error = 0;
     Timer m_retry;
     int m_stream = -1; ///< File descriptor of the FIFO or device while it is written
     std::string m_inFlight; ///< What m_stream has not accepted yet

@@ -38,6 +38,8 @@ std::string documentOf(const SharedOffer &offer)
     if (offer->source != Offer::Source::File)
         return offer->document;
     const Configuration &content = offer->configuration;
+    if (content.format == ConfigFormat::Folder) // Its `config` would not tell which files have a secret.
+        return printCompact(jsonObject({{"folder", jsonString(content.bytes)}}));
     const DecodedText decoded = decodeText(content.bytes);
     const ConfigFile file{content.format, decoded.encoding, decoded.text};
     return printCompact(jsonObject({{"config", content.values}, {"config_file", file.toMember(content.values)}}));
@@ -75,6 +77,8 @@ SharedOffer LocalCopy::read() const
 SharedOffer LocalCopy::offerIn(const std::string &document, Offer::Source source) const
 {
     std::optional<Configuration> kept = keptConfigurationFor(m_options.instance, document, !m_file.path().empty());
+    if (!kept)
+        kept = parseLastFile(parseResponse(document).at("folder").text, ConfigFormat::Folder);
     if (kept && source == Offer::Source::Cache)
         kept->version.clear(); // The program may never have had this version.
     return kept ? std::make_shared<const Offer>(Offer{*std::move(kept), source, document}) : nullptr;
@@ -82,8 +86,7 @@ SharedOffer LocalCopy::offerIn(const std::string &document, Offer::Source source
 
 std::string LocalCopy::position() const
 {
-    const std::string position
-        = m_file.isRegular() ? recordedPosition(m_file.path()) : m_cachedPosition.read().value_or("");
+    const std::string position = m_file.isRegular() ? m_file.position() : m_cachedPosition.read().value_or("");
     // Without the last configuration, an older one is better than none.
     return !position.empty() && (m_file.hasLeftover() || read()) ? position : std::string();
 }
@@ -202,7 +205,7 @@ SideFile LocalCopy::memoryFile(bool hasAllVersions) const
 {
     const std::string kind = hasAllVersions ? "fallback" : "refusal";
     if (m_file.isRegular())
-        return {m_file.path(), kind};
+        return {m_file.anchor(), kind};
     for (const auto &[source, output] : m_options.renderings) {
         std::error_code error;
         const bool isStream = std::filesystem::is_other(output.file, error) || output.file.starts_with("/dev/");

@@ -26,7 +26,6 @@ namespace
 
 using InodeStatus = struct statx;
 
-constexpr std::chrono::seconds comparisonInterval{5};
 constexpr std::size_t maxGrowthByEdit = std::size_t{16} << 20;
 /// Stands in for the record if there is no cache. Other users can read it, so it has a time instead of a checksum.
 constexpr const char *writtenAttribute = "user.nesoi.written";
@@ -73,7 +72,6 @@ WatchedFile::WatchedFile(EventLoop &loop, const std::string &path, Overwrite ove
     , m_expectsEdits(expectsEdits)
     , m_writer(loop, path, overwrite)
     , m_recordEntry(cacheEntryOf(WriteTarget::of(path).path, "written"))
-    , m_copy(path, "edited")
     , m_timer(loop, [this] {
         compare();
         malloc_trim(0); // A large edit must not stay in memory.
@@ -296,13 +294,8 @@ void WatchedFile::keepEdit()
             m_kept = m_found;
             log("The previous content of " + m_path + " is kept in " + entry.path() + '.');
         }
-    } else if (const std::string copy = edit ? m_copy.writeOutsideFolder(*edit) : ""; !copy.empty()) {
+    } else if (keepEditedFile(m_path, edit)) {
         m_kept = m_found;
-        log("The edit of " + m_path + " is kept in " + copy + '.');
-    } else {
-        log("Warning: The edit of " + m_path + " is overwritten without a copy, because "
-            + (edit ? "neither the cache nor a temporary folder can be written."
-                    : "it is too large or cannot be read."));
     }
 }
 

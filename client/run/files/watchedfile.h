@@ -5,6 +5,7 @@
 
 #include "net/offline.h"
 #include "run/files/filewriter.h"
+#include "run/files/watchedpath.h"
 
 #include <sys/stat.h>
 
@@ -18,43 +19,32 @@ namespace nesoi::client
 ///
 /// It reads the file only if its status has changed. A record in the cache tells the next start, and other instances,
 /// what was written. A stream is only written.
-class WatchedFile
+class WatchedFile : public WatchedPath
 {
 public:
-    using Content = std::optional<std::string>; ///< Nothing stands for a missing file.
-
     /// expectsEdits: an edit that readEdit() returns is no problem.
     WatchedFile(EventLoop &loop, const std::string &path, Overwrite overwrite, bool expectsEdits);
 
-    /// Reads the record, and calls adopt().
-    void start();
-    /// Expects what the file has now. If that is an edit, it is still copied before it is overwritten.
-    void adopt();
-    void expect(Content content);
+    void start() override;
+    void adopt() override;
+    void expect(Content content) override;
+    [[nodiscard]] const Content &expected() const override { return m_expected; }
+    bool compare() override;
+    [[nodiscard]] bool hasKnownEdit() const override { return !m_logged.empty() && !m_isLoggedEditExpected; }
+    [[nodiscard]] Content read() const override;
+    std::optional<Error> write(const Content &content, Overwrite overwrite) override;
+    std::optional<Error> place(const std::string &bytes) override;
+    std::optional<Error> putBack(const Content &before) override;
+    [[nodiscard]] int writeError() const override { return m_writer.error(); }
+
     /// Expects these bytes as if write() had written them. Any other content of the file is an edit.
     void assumeWritten(const std::string &bytes);
-    [[nodiscard]] const Content &expected() const { return m_expected; }
-    /// Compares the file now, and returns whether it differs from expected().
-    bool compare();
-    /// Returns whether the last comparison has found an unexpected edit or a deletion, even one that adopt() has
-    /// accepted.
-    [[nodiscard]] bool hasKnownEdit() const { return !m_logged.empty() && !m_isLoggedEditExpected; }
-    /// Returns nothing if the file is missing, unreadable or huge, or if something else has taken its place.
-    [[nodiscard]] Content read() const;
     /// Like read(), but also returns nothing for an empty file, which is more likely the result of a crash.
     [[nodiscard]] Content readEdit() const;
-
-    /// Writes or removes the file, and expects that from now on.
-    std::optional<Error> write(const Content &content, Overwrite overwrite);
-    /// These two leave expected() as it is. before: what read() has returned before place().
-    std::optional<Error> place(const std::string &bytes);
-    std::optional<Error> putBack(const Content &before);
 
     /// Returns whether a link, a folder or a special file has taken the place of the regular file.
     [[nodiscard]] bool isDisplaced() const;
     [[nodiscard]] bool isStream() const { return !S_ISREG(m_entry.stx_mode) && m_writer.isStream(); }
-    [[nodiscard]] bool isOutOfSpace() const { return m_writer.isOutOfSpace(); }
-    [[nodiscard]] bool hasDiskProblem() const { return m_writer.hasDiskProblem(); }
     /// Return the permissions that a write gives the file, unless it is new.
     [[nodiscard]] const std::optional<FilePermissions> &permissions() const { return m_record.permissions; }
     static std::optional<FilePermissions> recordedPermissions(const std::string &path);
@@ -86,7 +76,6 @@ private:
     bool m_expectsEdits;
     FileWriter m_writer;
     CacheEntry m_recordEntry;
-    SideFile m_copy;
     Timer m_timer;
     Record m_record;
     Content m_expected;
@@ -94,7 +83,7 @@ private:
     Checksum m_found; ///< At the last comparison
     Checksum m_logged; ///< Of the edit that the log has reported
     bool m_isLoggedEditExpected = false;
-    Checksum m_kept; ///< Of the edit that m_copy has
+    Checksum m_kept; ///< Of the edit that has a copy
     std::string m_stamp; ///< While the file has this stamp, m_found is valid.
     Status m_entry{}; ///< Of the path itself, when the permissions were noted
     Status m_target{}; ///< The same, but at the end of its links

@@ -65,7 +65,7 @@ WriteTarget WriteTarget::of(const std::string &file)
     return target;
 }
 
-Result<WriteTarget, Error> WriteTarget::checked(const std::string &file)
+Result<WriteTarget, Error> WriteTarget::checked(const std::string &file, bool isFolder)
 {
     std::error_code error;
     const fs::file_status status = fs::status(file, error);
@@ -75,7 +75,10 @@ Result<WriteTarget, Error> WriteTarget::checked(const std::string &file)
     if (isUnsafeForRoot(target))
         return Error{file + " cannot be written: the owner of the link does not own " + target.path.string()
                      + ". Name that file, or give the link to root."};
-    if (const std::optional<int> descriptor = target.ownDescriptor()) {
+    if (isFolder) {
+        if (target.isDescriptor || (fs::exists(status) && !fs::is_directory(status)))
+            return Error{file + " cannot be written: the application is a folder of files. Name a folder."};
+    } else if (const std::optional<int> descriptor = target.ownDescriptor()) {
         if (!isInheritedDescriptor(*descriptor))
             return writeProblem(file, EBADF);
     } else if (fs::is_directory(status) || fs::is_socket(status) || fs::is_block_file(status)) {
@@ -97,6 +100,19 @@ bool namesStream(const std::string &file)
 {
     std::error_code error;
     return fs::is_other(file, error) || WriteTarget::of(file).isDescriptor;
+}
+
+bool namesFolder(const std::string &path)
+{
+    std::error_code error;
+    return path.ends_with('/') || fs::is_directory(path, error);
+}
+
+std::string withoutEndSlash(std::string path)
+{
+    while (path.size() > 1 && path.ends_with('/'))
+        path.pop_back();
+    return path;
 }
 
 } // namespace nesoi::client

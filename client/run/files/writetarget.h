@@ -22,8 +22,8 @@ struct WriteTarget {
     std::vector<uid_t> linkOwners{};
 
     static WriteTarget of(const std::string &file);
-    /// Like of(), but refuses what `nesoi run` never writes to, such as a folder.
-    static Result<WriteTarget, Error> checked(const std::string &file);
+    /// Like of(), but refuses what `nesoi run` never writes to, such as a socket.
+    static Result<WriteTarget, Error> checked(const std::string &file, bool isFolder = false);
 
     /// Returns the number if the target is a file descriptor of this process.
     [[nodiscard]] std::optional<int> ownDescriptor() const;
@@ -31,5 +31,8 @@ struct WriteTarget {
 
 /// Returns whether the path names a device, a FIFO or a descriptor.
 bool namesStream(const std::string &file);
+/// Returns whether the path names a folder, or ends with a slash.
+bool namesFolder(const std::string &path);
+std::string withoutEndSlash(std::string path);
 
 } // namespace nesoi::client

@@ -5,6 +5,7 @@
 #include "base/output.h"
 #include "net/offline.h"
 #include "run/files/deliveredfile.h"
+#include "run/files/writetarget.h"
 #include "run/options/localchecks.h"
 #include "run/watches/secretresolver.h"
 #include "template/templatesource.h"
@@ -44,6 +45,7 @@ private:
     void checkTemplate(const RunOptions::Rendering &rendering);
     std::optional<std::string> render(const Template &source);
     void checkFile(const std::string &path, const std::string *bytes, const std::string &source, bool hasSecrets);
+    void checkFolder(const RunOptions::Application &application, const SharedOffer &offer);
     void checkVerifyCommand(const RunOptions::Application &output);
     void checkCommand(const std::string &role, const std::vector<std::string> &words, const std::string &effect);
     void checkHost(const HostOptions &host);
@@ -110,7 +112,10 @@ void DryRun::checkApplication(const RunOptions::Application &application)
     const SharedOffer offer = fetch(application);
     if (offer)
         m_offers[application.name] = offer;
-    if (!application.file.empty() && offer)
+    const bool isFolder = offer && offer->configuration.format == ConfigFormat::Folder;
+    if (!application.file.empty() && (isFolder || namesFolder(application.file)))
+        checkFolder(application, offer);
+    else if (!application.file.empty() && offer)
         checkFile(application.file, &offer->configuration.bytes, path + ", version " + offer->version(),
                   !offer->configuration.pins.empty());
     else if (!application.file.empty())
@@ -212,6 +217,33 @@ void DryRun::checkFile(const std::string &path, const std::string *bytes, const 
                                      : path + effect + source + ", " + file->permissions + '.'});
     if (hasSecrets && file->kind == Public)
         warnOfPublicSecret(path);
+}
+
+/// offer: null after a problem.
+void DryRun::checkFolder(const RunOptions::Application &application, const SharedOffer &offer)
+{
+    const bool isFolder = !offer || offer->configuration.format == ConfigFormat::Folder;
+    const std::optional<FolderContent> content
+        = offer ? FolderContent::parse(offer->configuration.bytes) : std::nullopt;
+    std::optional<Error> problem = checkKind(application, isFolder, m_options);
+    FolderWriter folder(application, m_options);
+    if (!problem && content && !folder.check(*content))
+        problem = folder.problem();
+    const bool exists = eaccess(application.file.c_str(), F_OK) == 0;
+    const std::string writable
+        = exists ? application.file : WriteTarget::of(withoutEndSlash(application.file)).path.parent_path().string();
+    if (!problem && eaccess(writable.c_str(), W_OK | X_OK) != 0)
+        problem = writeProblem(application.file, errno);
+    if (problem)
+        fail(problem->text);
+    if (problem || !content) {
+        m_knowsAllFiles = false;
+        return;
+    }
+    const bool changes = !folder.has(*content);
+    m_needsReload = m_needsReload || changes || reloadMarkOf(anchorOfFolder(application)).read();
+    const char *effect = !exists ? " would be created: " : changes ? " would be changed: " : " is unchanged: ";
+    printLines({application.file + effect + "/app/" + application.name + ", version " + offer->version() + '.'});
 }
 
 void DryRun::checkVerifyCommand(const RunOptions::Application &output)

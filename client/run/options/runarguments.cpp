@@ -113,7 +113,8 @@ std::optional<Error> checkWithoutProgram(const RunArguments &arguments, bool has
     for (const std::string &text : arguments.applications) {
         if (isName(text))
             return Error{"Without a program after \"--\", an application needs a file: use --app " + text + "=FILE."};
-        if (const auto application = splitPair(text); application && !files.insert(application->second).second)
+        if (const auto application = splitPair(text);
+            application && !files.insert(application->second).second && !namesFolder(application->second))
             return Error{"--app names " + application->second + " twice. Give each application its own file."};
     }
     if (arguments.applications.empty() && arguments.templates.empty() && arguments.service.empty())
@@ -197,7 +198,8 @@ bool reachSameFile(const std::string &first, const std::string &second)
         || (a.filename() == b.filename() && fs::equivalent(a.parent_path(), b.parent_path(), error));
 }
 
-/// Refuses options that would overwrite the file of another one. Applications and the role can share a stream.
+/// Refuses options that would overwrite the file of another one. Applications and the role can share a stream, and
+/// applications a folder.
 std::optional<Error> checkDistinctFiles(const RunOptions &run)
 {
     struct Use {
@@ -216,8 +218,10 @@ std::optional<Error> checkDistinctFiles(const RunOptions &run)
     for (auto use = uses.begin() + std::ssize(run.renderings); use != uses.end(); ++use) {
         if (use->option != "--template" && namesStream(use->file))
             continue;
-        const auto other
-            = std::find_if(uses.begin(), use, [&](const Use &one) { return reachSameFile(one.file, use->file); });
+        const bool isFolder = use->option.starts_with("--app") && namesFolder(use->file);
+        const auto other = std::find_if(uses.begin(), use, [&](const Use &one) {
+            return (!isFolder || one.option == use->option) && reachSameFile(one.file, use->file);
+        });
         if (other != use)
             return Error{use->option + " cannot write " + use->file + ": it is the same file as " + other->file + " of "
                          + other->option + ". Give each option its own file."};

@@ -71,7 +71,11 @@ bool isPathPlaceholder(const std::string &word)
 {
     // A word with other characters may be a script, whose shell would interpret the path.
     const auto isPlain = [](char c) { return isOneOf(c, ".=:/@") || isName({&c, 1}); };
-    return word.ends_with("{}") && std::all_of(word.begin(), word.end() - 2, isPlain);
+    const std::size_t braces = word.find("{}");
+    if (braces == std::string::npos)
+        return false;
+    const std::string rest = word.substr(braces + 2);
+    return (rest.empty() || rest.starts_with('/')) && std::ranges::all_of(word.substr(0, braces) + rest, isPlain);
 }
 
 std::vector<std::string> commandWithPath(std::vector<std::string> words, const std::string &path)
@@ -80,7 +84,7 @@ std::vector<std::string> commandWithPath(std::vector<std::string> words, const s
         words.emplace_back("{}");
     for (std::string &word : words) {
         if (isPathPlaceholder(word))
-            word.replace(word.size() - 2, 2, path);
+            word.replace(word.find("{}"), 2, path);
     }
     return words;
 }

@@ -16,7 +16,7 @@ namespace nesoi::client
 /// expanded.
 Result<std::vector<std::string>, Error> parseCommand(std::string_view text, const std::string &option);
 
-/// Returns whether a word is "{}", or an option such as "--config={}".
+/// Returns whether a word is "{}", an option such as "--config={}", or a path such as "{}/main.conf".
 bool isPathPlaceholder(const std::string &word);
 
 /// Puts a path in place of each placeholder. Appends it if there is none.

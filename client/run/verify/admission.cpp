@@ -195,7 +195,9 @@ std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
         files.push_back({.output = &watch.application(),
                          .file = &watch.file(),
                          .bytes = offer->configuration.bytes,
-                         .content = content});
+                         .content = content,
+                         .isFolder = offer->isOriginal() ? watch.file().isFolder()
+                                                         : offer->configuration.format == ConfigFormat::Folder});
     }
     m_renderedHosts.clear();
     for (TemplateFile &file : m_templates) {

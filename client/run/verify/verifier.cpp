@@ -46,7 +46,9 @@ void Verifier::cancel()
 void Verifier::placeFiles()
 {
     for (const File &one : m_files) {
-        const std::optional<Error> problem = one.isPlaced() ? one.file->place(one.bytes) : std::nullopt;
+        std::optional<Error> problem = one.content != Content::Written ? one.file->prepare(one.isFolder) : std::nullopt;
+        if (!problem && one.isPlaced())
+            problem = one.file->place(one.bytes);
         if (problem && one.output->verifiesInPlace) { // For other files, the later write reports the problem.
             log(problem->text);
             m_done(RefusedVersion{HostCause::Write, "The file cannot be written."}, one.output->file);
@@ -71,7 +73,7 @@ void Verifier::verifyNext()
         if (std::ranges::any_of(command, isPathPlaceholder))
             command = commandWithPath(command, std::filesystem::absolute(next.output->file, error));
     } else if (const auto copy = m_copies.find(next.output); copy != m_copies.end()) {
-        if (const std::optional<Error> problem = copy->second.create(next.bytes)) {
+        if (const std::optional<Error> problem = copy->second.create(next.bytes, next.isFolder)) {
             log(problem->text);
             m_done(RefusedVersion{HostCause::Write, "The file for --verify cannot be written."}, next.output->file);
             return;

@@ -38,6 +38,7 @@ public:
         DeliveredFile *file;
         std::string bytes;
         Content content;
+        bool isFolder = false;
         bool needsCommand = false;
 
         [[nodiscard]] bool isNew() const { return content == Content::New; }

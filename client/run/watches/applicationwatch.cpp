@@ -47,7 +47,7 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
               if (!m_ledger.good())
                   useLocalCopy("cannot be read: The nodes that respond have an older version.");
           })
-    , m_file(loop, application.file, options)
+    , m_file(loop, application, options)
     , m_copy(m_file, nodes, application, options)
     , m_ledger(controller.addLedger(ledgerOptionsOf(application, options), m_copy.readMemory()))
     , m_applicationSecrets(loop, nodes, m_path, !application.file.empty(), [this] { store(); })
@@ -359,6 +359,9 @@ std::optional<Error> ApplicationWatch::writeFile(const SharedOffer &offer, bool 
 {
     if (offer->source == Offer::Source::File && (!m_ledger.written() || m_ledger.written() == offer))
         return std::nullopt;
+    const bool isFolder = offer->configuration.format == ConfigFormat::Folder;
+    if (std::optional<Error> problem = offer->isOriginal() ? std::nullopt : m_file.prepare(isFolder))
+        return problem;
     if (!offer->configuration.pins.empty())
         m_file.warnIfPublic();
     const bool isNeeded = m_file.needsWrite(isStart, m_ledger.hasChanged());

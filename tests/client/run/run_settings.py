@@ -146,7 +146,7 @@ class DryRun(DeliveryTest):
 
     def test_it_names_each_wrong_file_and_command(self):
         self.shell(r"echo '{{app/shop/typo}}' > in; printf '#!/bin/sh\r\n' > dos; chmod +x dos; ln -s no/a link")
-        words = "--app shop=link --app new=etc --template in=etc/b --verify ./in --reload no-such-command -- ./dos"
+        words = "--app shop=etc --app new=link --template in=etc/b --verify ./in --reload no-such-command -- ./dos"
         self.assert_has(self.dry_run(words, 1), "link cannot be written.* Create its folder", "it is a folder",
                         "/app/new: It does not exist", "typo", "./in cannot be started: Permission denied",
                         "no-such-command cannot be started", "Windows line endings", "7 problems")

@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/foldercontent.h"
+#include "run/files/folderentry.h"
+#include "run/run.h"
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace nesoi::client
+{
+
+/// One access to the files that an application has in a folder. Other instances wait until the object is destroyed.
+///
+/// A private subfolder has the last whole version, the one that is being written, a note for each path that was taken
+/// over, and the originals. So a write can be undone after any step. See docs/internals/run.md#folders.
+class FolderWriter
+{
+public:
+    static constexpr const char *storeName = ".nesoi-folder";
+    /// The permissions of files that have left, by their paths and whether they had a secret. A rollback restores them.
+    using Departed = std::map<std::pair<std::string, bool>, FilePermissions>;
+
+    /// Only reads.
+    FolderWriter(const RunOptions::Application &application, const RunOptions &options, Departed departed = {});
+
+    /// Returns the last whole version. It has no files before the first write.
+    [[nodiscard]] const FolderContent &written() const { return m_versions.front(); }
+    /// Returns that version with its present edits, or nothing if none of its files is left.
+    [[nodiscard]] std::optional<FolderContent> read() const;
+    /// Returns whether a write would change none of the program's files.
+    [[nodiscard]] bool has(const FolderContent &content) const;
+    /// Returns whether a write was interrupted, and is not undone yet.
+    [[nodiscard]] bool isMixed() const { return m_isMixed; }
+
+    // If these return false, problem() says why.
+    /// Finds what is in the way of a write.
+    [[nodiscard]] bool check(const FolderContent &next);
+    /// Creates the folder if it is missing.
+    [[nodiscard]] bool create();
+    /// After a failure, the folder has its last whole version again, unless isMixed().
+    [[nodiscard]] bool write(const std::string &bytes, Overwrite overwrite);
+    /// Undoes an interrupted write.
+    bool repair();
+
+    [[nodiscard]] const Departed &departed() const { return m_departed; }
+    [[nodiscard]] const std::optional<Error> &problem() const { return m_problem; }
+    [[nodiscard]] int error() const { return m_error; } ///< The errno of problem(), or 0
+
+private:
+    void load();
+    [[nodiscard]] bool checkPath(const std::string &path, bool isSubfolder);
+    [[nodiscard]] bool apply(const FolderContent &next, Overwrite overwrite);
+    [[nodiscard]] bool vacate(const std::string &path, const FolderContent &next, std::vector<std::string> &returning);
+    [[nodiscard]] bool giveBack(const std::string &path, Overwrite overwrite);
+    [[nodiscard]] bool deliver(const std::string &path, const FolderContent &next, Overwrite overwrite);
+    [[nodiscard]] bool claim(const std::string &path, bool mayStay);
+    void dropNote(const std::string &path);
+    [[nodiscard]] bool isEdited(const std::string &path) const;
+    void keepEdit(const std::string &path) const;
+    [[nodiscard]] FolderEntry storeEntry(const std::string &path, const char *extension) const;
+    bool fail(const FolderEntry &entry);
+    bool fail(std::string text, int error = 0);
+
+    const RunOptions &m_options;
+    Departed m_departed;
+    std::string m_name;
+    FolderEntry m_root;
+    FolderEntry m_store;
+    std::shared_ptr<const int> m_lock;
+    std::map<std::filesystem::path, std::string> m_reserved; ///< The paths of other options, and their names
+    std::string m_bytes; ///< Of the last whole version
+    std::vector<FolderContent> m_versions{1}; ///< That version, and then those that may have reached some files
+    std::map<std::string, bool> m_notes; ///< Whether something was there before, by the paths that are taken over
+    bool m_isMixed = false;
+    bool m_isUsable = true;
+    std::optional<Error> m_problem;
+    int m_error = 0;
+};
+
+} // namespace nesoi::client
