@@ -11,7 +11,10 @@ namespace nesoi
 std::optional<Problem> WorkingMemory::runWith(qint64 bytes, const std::function<void()> &work)
 {
     MemoryReservation reservation(*this);
-    auto problem = reservation.waitFor(bytes);
+    // The room for parsing may be gone. Then the rest is needed for the reads that cannot be refused.
+    const MemoryUse use = m_measure();
+    const bool hasRoom = use.used + bytes + use.ofData.parsing <= use.limit;
+    auto problem = hasRoom ? reservation.waitFor(bytes) : reservation.growTo(bytes);
     if (!problem)
         work();
     return problem;

@@ -28,7 +28,7 @@ public:
     /// Returns whether the node should take on nothing that it can avoid, such as more connections.
     [[nodiscard]] bool isExhausted() const { return m_measure().isExhausted(); }
 
-    /// Uses MemoryReservation::waitFor().
+    /// Uses MemoryReservation::waitFor(), unless the node is close to its limit.
     [[nodiscard]] std::optional<Problem> runWith(qint64 bytes, const std::function<void()> &work) override;
 
 private:

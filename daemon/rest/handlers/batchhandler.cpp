@@ -251,9 +251,11 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
                 responses->reply.send(responses->print());
         };
         QByteArray &text = responses->texts.emplace_back();
+        const RecordPointer stored = entry.method == "GET" ? m_node.store.find(entry.path) : RecordPointer();
+        const qint64 ownBytes = stored ? stored->body().size() : entry.body.size();
         if (const auto problem = checkBatchEntry(entry, call.access, textBytes)) {
             text = finish(Response::of(*problem));
-        } else if (const auto noRoom = memory.growTo(copiesOfBatchText * textBytes)) {
+        } else if (const auto noRoom = memory.growTo(copiesOfBatchText * (textBytes + ownBytes))) {
             text = finish(Response::of(*noRoom));
         } else if (entry.method == "GET") {
             text = printBatchResponse(getRecord(m_node.store, {.path = entry.path, .conditions = entry.conditions}));
