@@ -22,6 +22,7 @@ constexpr double maxMemoryForGrowth = 0.84;
 constexpr double maxMemoryForInstances = 0.87;
 constexpr double maxMemoryForSmallWrites = 0.9;
 constexpr double maxMemoryForRequests = 0.95;
+constexpr double grantedForParsing = 0.05; ///< This part of what no write may fill is enough to parse most resources.
 
 constexpr qint64 memoryWithoutData = 8 << 20;
 constexpr qint64 memoryOfOldVersion = 48;
@@ -103,8 +104,8 @@ qint64 MemoryUse::expected() const
 
 qint64 MemoryUse::needed(const StorageGrowth &growth) const
 {
-    // A part of what no write may fill is enough to parse most resources.
-    const qint64 forParsing = parsesAtOnce * std::max(ofData.parsing, growth.memory.parsing) - limit / 20;
+    const qint64 forParsing
+        = parsesAtOnce * std::max(ofData.parsing, growth.memory.parsing) - qint64(grantedForParsing * double(limit));
     const qint64 forData = expected() + growth.memory.lasting + std::max<qint64>(forParsing, 0);
     return std::max(used + growth.total, forData);
 }
@@ -210,8 +211,11 @@ bool StorageLimits::fitsMemory(QByteArrayView client, const StorageGrowth &growt
     // A write that adds no bytes can still need more memory, for example if it replaces a text with labels.
     if (purpose == WritePurpose::ReturningInstance || growth.total <= 0)
         return ratio < maxMemoryForInstances;
-    // The data may grow a little, so that a short peak of other work refuses nothing.
-    return (excess <= little || purpose == WritePurpose::Change) && ratio < maxMemoryForGrowth;
+    // The data may grow a little, so that a short peak of other work refuses nothing. But it must leave the room for
+    // parsing, which needed() takes for granted.
+    const double forParsing
+        = std::min(double(parsesAtOnce * m_memory.ofData.parsing) / double(m_memory.limit), grantedForParsing);
+    return (excess <= little || purpose == WritePurpose::Change) && ratio + forParsing < maxMemoryForGrowth;
 }
 
 std::optional<Problem> StorageLimits::check(QByteArrayView client, const StorageGrowth &growth, WritePurpose purpose)

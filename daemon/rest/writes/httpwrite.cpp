@@ -65,6 +65,16 @@ std::optional<ApiWarning> warnOfRefusedBase(const NodeContext &node, const Docum
     return counts->workingVersion == 0 ? warning : warning.with("working_version", asStd(working));
 }
 
+/// Returns nothing if the memory is short. The check against the schema needs more, so it then refuses the write.
+std::optional<ApiWarning> warnOfSchema(const NodeContext &node, QByteArrayView schema, QByteArrayView application)
+{
+    MemoryReservation memory(node.memory);
+    if (schema.isEmpty() || memory.waitFor(MemoryCost::parsingOf(schema) + MemoryCost::parsingOf(application)))
+        return std::nullopt;
+    const auto skipped = warnOfSkippedRules(schema, application);
+    return skipped ? std::optional(ApiWarning::of("skipped-rules", *skipped)) : std::nullopt;
+}
+
 Response resultOf(const WriteOutcome &outcome)
 {
     if (outcome.problem)
@@ -119,8 +129,8 @@ ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArra
     const Store &store = call.node.store;
     if (document.path.kind() == ResourceKind::Schema) {
         const RecordPointer application = store.find(document.path.subject());
-        const auto skipped = application ? warnOfSkippedRules(document.text, application->body()) : std::nullopt;
-        return skipped ? ApiWarnings{ApiWarning::of("skipped-rules", *skipped)} : ApiWarnings();
+        const auto skipped = application ? warnOfSchema(call.node, document.text, application->body()) : std::nullopt;
+        return skipped ? ApiWarnings{*skipped} : ApiWarnings();
     }
     if (document.path.kind() != ResourceKind::Application)
         return {};
@@ -139,8 +149,8 @@ ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArra
                                      "A program will get the text nesoi-secret( as it is. A reference must stand in a "
                                      "value, as nesoi-secret(NAME) without quotes, blanks or slashes. Its filter can "
                                      "be url, json, xml or base64-decode."));
-    if (const auto skipped = warnOfSkippedRules(schema, document.text))
-        warnings.push_back(ApiWarning::of("skipped-rules", *skipped));
+    if (const auto skipped = warnOfSchema(call.node, schema, document.text))
+        warnings.push_back(*skipped);
     std::ranges::move(takeWarnings(document, schema), std::back_inserter(warnings));
     return warnings;
 }
