@@ -6,6 +6,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "base/versions.h"
+#include "commands/common/folderfile.h"
 #include "commands/common/options.h"
 #include "commands/historyfilter.h"
 #include "common/api/rollouts/rolloutstate.h"
@@ -329,6 +330,9 @@ Command makeHistoryCommand(CommonOptions &common)
     };
     command.check = [options] {
         const std::optional<Error> error = options->filter.normalize(std::nullopt);
+        if (const std::optional<FolderFilePath> file = FolderFilePath::parse(options->path))
+            return std::optional(Error{"The files of a folder have one history: nesoi history " + file->application
+                                       + " --key " + quotedForShell(file->name)});
         return error ? error : normalizeResourcePath("history", options->path);
     };
     command.run = [options, &common]() -> int {

@@ -27,3 +27,12 @@ class Folders(ReleaseTest):
             self.await_equal("the old node has it", lambda: get_json(second, "/app/web").get("config"),
                              changed["config"])
             self.assertEqual(second.ask("PUT", "/app/web/config", {}).status, 409)
+
+    @for_each_release(lambda release: release.level >= 2)
+    def test_its_set_does_not_take_a_file_for_a_value(self, release: Build):
+        with self.cluster(self.present, 1) as cluster:
+            node = cluster.nodes[0]
+            node.put("/app/web", FOLDER)
+            for assignment in ("a.conf=x", "pool=x"):
+                self.nesoi(release, node, "set", "/app/web", assignment, exit_code=1)
+            self.assertEqual(get_json(node, "/app/web")["config"], FOLDER["config"])

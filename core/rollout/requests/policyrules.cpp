@@ -8,6 +8,7 @@
 #include "instances/instances.h"
 #include "instances/watchedhost.h"
 #include "resource/application.h"
+#include "resource/folderchecks.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
 #include "store/schemacheck.h"
@@ -53,15 +54,17 @@ Problem refuseDirectWrite(const Policy &policy, const Record &application, bool 
     if (isDeletion)
         return protectedBy(policy, path, "needs-emergency",
                            "deleting it needs: nesoi delete " + path.text() + ' ' + howToWriteInEmergency);
+    const bool isOfFolder = isFolderText(application.body());
+    const QByteArray rollout = "nesoi rollout " + path.text() + (isOfFolder ? " FOLDER" : " FILE");
     if (!text.isEmpty() && differBesideConfiguration(application.body(), text))
         return protectedBy(policy, path, "needs-emergency",
-                           "its file and its patches change only by a rollout: nesoi rollout " + path.text()
-                               + " FILE. This write changes another field, which needs " + howToWriteInEmergency);
+                           "its file and its patches change only by a rollout: " + rollout
+                               + ". This write changes another field, which needs " + howToWriteInEmergency);
     // Compat(0.3.0): Its clients take needs-rollout to mean that a rollout of the file makes the whole change.
     const bool changesPatches = !text.isEmpty() && patchesIn(application.body()) != patchesIn(text);
-    const QByteArray advice = changesPatches
-        ? QByteArray("its patches change only by a rollout: use nesoi set --for, edit or apply with --rollout")
-        : "it changes only by a rollout: nesoi rollout " + path.text() + " FILE";
+    const QByteArray advice = changesPatches ? QByteArray("its patches change only by a rollout: use nesoi ")
+            + (isOfFolder ? "rollout --for, or" : "set --for, edit or") + " apply with --rollout"
+                                             : "it changes only by a rollout: " + rollout;
     return protectedBy(policy, path, changesPatches ? "needs-emergency" : "needs-rollout",
                        advice
                            + ". If it cannot wait, roll it out with --urgent --reason TEXT. As a last resort, "

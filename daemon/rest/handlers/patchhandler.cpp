@@ -5,6 +5,7 @@
 
 #include "common/text/encoding.h"
 #include "resource/application.h"
+#include "resource/folderchecks.h"
 #include "resource/mergepatch.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
@@ -50,13 +51,18 @@ Result<WriteRequest::Derivation, Problem> parsePatchRequest(const ApiCall &call)
     if (auto problem = checkMergePatch(patch, limits))
         return *std::move(problem);
     // Compat(0.2.0): Its `nesoi set` expects a refusal for a file, so its patch ignores the file's keys and types.
-    const bool refusesFile
-        = call.resource->kind() == ResourceKind::Application && call.request.field("User-Agent") == "nesoi/0.2.0";
-    const auto derive
-        = [path = *call.resource, patch, limits, refusesFile](const RecordPointer &base) -> Result<Document, Problem> {
+    const bool isOfApplication = call.resource->kind() == ResourceKind::Application;
+    const QByteArray agent = call.request.field("User-Agent").value_or(QByteArray());
+    const bool refusesFile = isOfApplication && agent == "nesoi/0.2.0";
+    // Compat(0.5.0): Its `nesoi set` would replace a whole file by one value.
+    const bool refusesFolder = isOfApplication && agent.startsWith("nesoi/");
+    const auto derive = [path = *call.resource, patch, limits, refusesFile,
+                         refusesFolder](const RecordPointer &base) -> Result<Document, Problem> {
         if (!base)
             return Problem{404, "not-found",
                            path.text() + " does not exist, so it cannot be patched: create it with PUT."};
+        if (auto problem = refusesFolder ? checkKeepsKind(path, base->body(), false) : std::nullopt)
+            return *std::move(problem);
         const auto stored = refusesFile ? storedFile(base->body()) : std::nullopt;
         if (stored && stored->source != EffectiveFile::Source::Config)
             return Problem{
