@@ -24,11 +24,6 @@ QHostAddress unmapped(const QHostAddress &address)
 
 } // namespace
 
-QString Network::toString() const
-{
-    return u"%1/%2"_s.arg(address.toString()).arg(prefixLength);
-}
-
 bool Network::contains(const QHostAddress &client) const
 {
     QHostAddress plain = unmapped(client);

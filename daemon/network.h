@@ -17,7 +17,6 @@ struct Network {
     int prefixLength = 0;
 
     bool operator==(const Network &) const = default;
-    [[nodiscard]] QString toString() const; ///< "10.0.0.0/8", "fd00::/8".
 
     /// Returns whether the network contains this address. IPv4-mapped addresses (RFC 4291, 2.5.5.2), which a socket on
     /// "::" reports, count as IPv4.

@@ -24,7 +24,6 @@ public:
     void send();
     /// Drops a signal that waits for a handler.
     void cancel();
-    [[nodiscard]] bool isPending() const { return m_retry.isActive(); }
 
     /// Returns whether the last signal can be the reason for this exit code of the program.
     [[nodiscard]] bool mayHaveCaused(int exitCode) const;

@@ -75,13 +75,6 @@ QByteArrayView endpointsTextOf(QByteArrayView hostText)
     return hostText.sliced(begin, last + end.size() - begin);
 }
 
-std::vector<ServiceEndpoint> endpointsOf(QByteArrayView hostText)
-{
-    std::vector<ServiceEndpoint> endpoints;
-    visitEndpoints(hostText, [&](const ServiceEndpoint &endpoint) { endpoints.push_back(endpoint); });
-    return endpoints;
-}
-
 void visitEndpoints(QByteArrayView hostText, const std::function<void(const ServiceEndpoint &)> &visit)
 {
     visitScalarsOfObject(hostText, "endpoints", [&](const Scalar &member) {

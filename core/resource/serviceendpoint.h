@@ -9,7 +9,6 @@
 
 #include <functional>
 #include <optional>
-#include <vector>
 
 namespace nesoi
 {
@@ -29,11 +28,10 @@ struct ServiceEndpoint {
     [[nodiscard]] QByteArray hostAndPort() const;
 };
 
-/// Returns the part of a host's canonical text that endpointsOf() needs; empty if there are no endpoints.
+/// Returns the part of a host's canonical text that visitEndpoints() needs; empty if there are no endpoints.
 [[nodiscard]] QByteArrayView endpointsTextOf(QByteArrayView hostText);
-/// Reads the endpoints from a host's canonical text. Leaves out those that name no machine.
-[[nodiscard]] std::vector<ServiceEndpoint> endpointsOf(QByteArrayView hostText);
-/// Visits the same endpoints. This needs the memory for only one of them.
+/// Visits the endpoints in a host's canonical text. Leaves out those that name no machine. This needs the memory for
+/// only one of them.
 void visitEndpoints(QByteArrayView hostText, const std::function<void(const ServiceEndpoint &)> &visit);
 /// Returns the one with this name, and parses no other.
 [[nodiscard]] std::optional<ServiceEndpoint> findEndpoint(QByteArrayView hostText, QByteArrayView name);

@@ -73,14 +73,13 @@ public:
     /// Returns whether the list names this tag of a resource. A null tag means that the resource does not exist.
     [[nodiscard]] bool matches(QByteArrayView tag) const;
 
-    [[nodiscard]] bool isAny() const { return m_any; } ///< "*"
     /// Replaces each tag by its firstPart().
     void keepFirstParts();
 
     bool operator==(const EntityTagList &) const = default;
 
 private:
-    bool m_any = false;
+    bool m_any = false; ///< "*"
     std::vector<QByteArray> m_tags; ///< As Nesoi gave them out, with their quotes.
 };
 

@@ -317,8 +317,9 @@ private Q_SLOTS:
     {
         QFETCH(QString, expected);
         QByteArrayList parts;
-        for (const ServiceEndpoint &one : endpointsOf(hostWith(QTest::currentDataTag())))
+        visitEndpoints(hostWith(QTest::currentDataTag()), [&parts](const ServiceEndpoint &one) {
             parts << one.scheme << one.host << QByteArray::number(one.port) << one.path << one.query;
+        });
         QCOMPARE(QString::fromUtf8(parts.join(' ')), expected);
     }
 

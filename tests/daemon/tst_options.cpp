@@ -44,7 +44,7 @@ QString printed(const QList<Network> &networks)
 {
     QStringList texts;
     for (const Network &network : networks)
-        texts << network.toString();
+        texts << network.address.toString() + u'/' + QString::number(network.prefixLength);
     return texts.join(u' ');
 }
 

@@ -56,10 +56,10 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             "a response to a public address is not longer than its question");
     require(sizeOver(DnsZone::Transport::Udp) <= dns::maxUdp, "a response fits into a datagram");
     require(sizeOver(DnsZone::Transport::Tcp) <= dns::maxTcp, "a response has a length");
-    for (const ServiceEndpoint &endpoint : endpointsOf(hostWith(question.toByteArray()))) {
+    visitEndpoints(hostWith(question.toByteArray()), [](const ServiceEndpoint &endpoint) {
         const QByteArray text = endpoint.scheme + endpoint.host + endpoint.path + endpoint.query;
         require(std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~' && c != '#' && c != '"'; }),
                 "the parts of an endpoint have only the characters of a URI");
-    }
+    });
     return 0;
 }

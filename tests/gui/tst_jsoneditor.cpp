@@ -582,7 +582,8 @@ void JsonEditorTest::coloursHaveEnoughContrast()
     palette.setColor(QPalette::Base, paper);
     palette.setColor(QPalette::Text, text);
     const EditorTheme theme = EditorTheme::from(palette);
-    for (const QColor &colour : theme.texts()) {
+    for (const QColor &colour : {theme.text, theme.muted, theme.name, theme.string, theme.number, theme.word,
+                                 theme.escape, theme.error, theme.added, theme.removed, theme.conflict}) {
         for (const QColor &background : theme.backgrounds())
             QVERIFY2(contrast(colour, background) >= 4.5, qPrintable(colour.name() + u" on "_s + background.name()));
     }

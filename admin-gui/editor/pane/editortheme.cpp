@@ -93,9 +93,4 @@ std::vector<QColor> EditorTheme::backgrounds() const
             addedWord, removedLine, removedWord, conflictLine, patchLine, filler};
 }
 
-std::vector<QColor> EditorTheme::texts() const
-{
-    return {text, muted, name, string, number, word, escape, error, added, removed, conflict};
-}
-
 } // namespace nesoi

@@ -55,7 +55,6 @@ struct EditorTheme {
     [[nodiscard]] static EditorTheme from(const QPalette &palette);
 
     [[nodiscard]] std::vector<QColor> backgrounds() const;
-    [[nodiscard]] std::vector<QColor> texts() const;
 
     bool operator==(const EditorTheme &) const = default;
 };
