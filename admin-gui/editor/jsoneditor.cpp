@@ -3,6 +3,7 @@
 
 #include "editor/jsoneditor.h"
 
+#include "common/values/jsonsyntax.h"
 #include "editor/autoindent.h"
 #include "editor/findbar.h"
 #include "editor/pane/codepane.h"
@@ -39,21 +40,16 @@ std::optional<Problem> checkObject(const QByteArray &json)
     return object ? std::nullopt : std::optional(object.error());
 }
 
-bool isSpace(char c)
-{
-    return c == ' ' || c == '\n' || c == '\r' || c == '\t';
-}
-
 /// Returns the new position of the caret after a change of white space: behind the same character as before. If there
 /// were spaces between this character and the caret, it also stays behind them as far as they still exist.
 qsizetype sameCaret(QByteArrayView before, qsizetype caret, QByteArrayView after)
 {
     const QByteArrayView upToCaret = before.first(caret);
-    auto letters = std::count_if(upToCaret.begin(), upToCaret.end(), [](char c) { return !isSpace(c); });
-    const auto spaces = std::find_if_not(upToCaret.rbegin(), upToCaret.rend(), isSpace) - upToCaret.rbegin();
+    auto letters = std::count_if(upToCaret.begin(), upToCaret.end(), [](char c) { return !isJsonSpace(c); });
+    const auto spaces = std::find_if_not(upToCaret.rbegin(), upToCaret.rend(), isJsonSpace) - upToCaret.rbegin();
     qsizetype i = 0;
     for (; letters > 0 && i < after.size(); ++i)
-        letters -= isSpace(after[i]) ? 0 : 1;
+        letters -= isJsonSpace(after[i]) ? 0 : 1;
     const qsizetype end = std::min(i + spaces, after.size());
     while (i < end && after[i] == ' ')
         ++i;

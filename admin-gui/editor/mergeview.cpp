@@ -53,11 +53,6 @@ void endWithComma(QByteArray &lines)
         lines.insert(text.end() - lines.constData(), ',');
 }
 
-QByteArrayView lineOf(const Lines &lines, int line)
-{
-    return lines[static_cast<size_t>(line)];
-}
-
 QToolButton *makeTextButton(QWidget *parent, QAction *action)
 {
     QToolButton *button = makeActionButton(parent, action);

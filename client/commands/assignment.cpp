@@ -200,7 +200,7 @@ std::size_t nestingOf(const ConfigValue &value)
     std::size_t deepest = 0;
     for (const ConfigValue &child : value.children)
         deepest = std::max(deepest, nestingOf(child));
-    return value.type == ValueType::Object || value.type == ValueType::Array ? deepest + 1 : 0;
+    return isCollection(value) ? deepest + 1 : 0;
 }
 
 /// Refuses what no node can accept. Only a node knows its own limit, so it has to refuse the rest.

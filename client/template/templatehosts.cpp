@@ -117,8 +117,7 @@ std::optional<ConfigValue> parseCheckedEndpoint(std::string_view text)
 
 bool isShortScalar(const ConfigValue &value)
 {
-    return value.type != ConfigValue::Type::Object && value.type != ConfigValue::Type::Array
-        && value.text.size() <= maxHostText;
+    return !isCollection(value) && value.text.size() <= maxHostText;
 }
 
 /// Returns a scalar or an array of scalars. Everything else becomes null.

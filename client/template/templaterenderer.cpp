@@ -110,7 +110,7 @@ std::optional<Error> TemplateRenderer::print(const Template::Token &token)
     if (value == nullptr || value->type == ConfigValue::Type::Null)
         return m_source.problemAt(token.line,
                                   '"' + name + "\" has no value" + hostPhrase() + ". " + adviceForMissingValue(name));
-    if (value->type == ConfigValue::Type::Array || value->type == ConfigValue::Type::Object)
+    if (isCollection(*value))
         return m_source.problemAt(
             token.line, '"' + name + "\" is a list or an object" + hostPhrase() + ". Print its parts in a section.");
     m_text += value->text;

@@ -52,4 +52,10 @@ private:
     std::vector<Key> m_keys;
 };
 
+/// Returns the bytes in the type that libsodium takes.
+[[nodiscard]] inline const quint8 *unsignedBytes(QByteArrayView bytes)
+{
+    return reinterpret_cast<const quint8 *>(bytes.data());
+}
+
 } // namespace nesoi

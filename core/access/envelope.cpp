@@ -28,11 +28,6 @@ static_assert(sizeof(Envelope::Nonce) == crypto_aead_xchacha20poly1305_ietf_NPUB
 static_assert(sizeof(ClusterKeys::Key::encryption) == crypto_aead_xchacha20poly1305_ietf_KEYBYTES);
 static_assert(Envelope::maxOverhead == bodyOffset + contentOffset + tagSize);
 
-const quint8 *unsignedBytes(QByteArrayView bytes)
-{
-    return reinterpret_cast<const quint8 *>(bytes.data());
-}
-
 /// Returns what is not encrypted but protected against changes: the kind, and for a response the nonce of its request.
 QByteArray boundData(char kind, const Envelope::Nonce &request)
 {

@@ -14,11 +14,6 @@ namespace
 constexpr qsizetype secretNonceBytes = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES;
 constexpr qsizetype secretOverhead = secretNonceBytes + crypto_aead_xchacha20poly1305_ietf_ABYTES;
 
-const quint8 *unsignedBytes(QByteArrayView bytes)
-{
-    return reinterpret_cast<const quint8 *>(bytes.data());
-}
-
 } // namespace
 
 QByteArray printableKeyId(QByteArrayView id)

@@ -3,6 +3,7 @@
 
 #include "store/exportreader.h"
 
+#include "common/values/jsonsyntax.h"
 #include "resource/document.h"
 
 #include <QRandomGenerator>
@@ -43,11 +44,6 @@ ExportError noObject(QByteArrayView beginning, TextPosition origin)
         error.problem.detail = "Send what GET /export has returned: a JSON object. Exports of other programs, such "
                                "as the list of `consul kv export`, cannot be imported.";
     return error;
-}
-
-bool isJsonSpace(int c)
-{
-    return c == ' ' || c == '\n' || c == '\r' || c == '\t';
 }
 
 } // namespace

@@ -33,13 +33,6 @@ constexpr qint64 maxDeathPauseUs = 5'000'000;
 /// The record outlasts a hold by this time. A new leader may still take the held hosts for alive.
 constexpr qint64 holdRecordGraceUs = 2 * maxDeathPauseUs;
 
-quint64 hashForClaims(QByteArrayView text)
-{
-    Hash128 hash;
-    hash.absorb(text);
-    return hash.result().low;
-}
-
 /// Returns the hashes of "ADDRESS:PORT" for the endpoints of a host, except for those that each machine has for itself.
 std::vector<quint64> exclusiveAddressesOf(QByteArrayView hostText)
 {
@@ -48,7 +41,7 @@ std::vector<quint64> exclusiveAddressesOf(QByteArrayView hostText)
     std::vector<quint64> addresses;
     visitEndpoints(hostText, [&](const ServiceEndpoint &endpoint) {
         if (endpoint.port != 0 && !QString::fromLatin1(endpoint.host).contains(loopback))
-            addresses.push_back(hashForClaims(endpoint.hostAndPort()));
+            addresses.push_back(hash64Of(endpoint.hostAndPort()));
     });
     return addresses;
 }
@@ -251,7 +244,7 @@ bool Floors::shouldHold(const Service &service, const ResourcePath &path, qint64
         return false;
     const auto isTaken = [&](quint64 address) {
         const auto claim = m_claims.constFind(address);
-        return claim != m_claims.constEnd() && claim->second != hashForClaims(path.collection().text())
+        return claim != m_claims.constEnd() && claim->second != hash64Of(path.collection().text())
             && claim->first > host->ttlEndsAt;
     };
     if (std::ranges::any_of(host->addresses, isTaken))
@@ -281,7 +274,7 @@ void Floors::noteClaims(const Record &host)
     if (host.changedAt.toMicroseconds() < m_claimsFrom)
         return;
     const HostOrigin origin = m_store.originOf(host);
-    const std::pair claim(origin.endpointsAt.toMicroseconds(), hashForClaims(host.path().collection().text()));
+    const std::pair claim(origin.endpointsAt.toMicroseconds(), hash64Of(host.path().collection().text()));
     for (const quint64 address : exclusiveAddressesOf(origin.endpoints)) {
         if (auto &latest = m_claims[address]; claim.first > latest.first)
             latest = claim;

@@ -70,4 +70,11 @@ struct Hash128 {
     [[nodiscard]] Fingerprint result() const { return {low, high}; }
 };
 
+[[nodiscard]] inline quint64 hash64Of(QByteArrayView bytes)
+{
+    Hash128 hash;
+    hash.absorb(bytes);
+    return hash.result().low;
+}
+
 } // namespace nesoi

@@ -58,13 +58,6 @@ QByteArrayView indexedNameOf(const Record &host)
     return host.name();
 }
 
-quint64 hashOfState(QByteArrayView firstPartOfTag)
-{
-    Hash128 hash;
-    hash.absorb(firstPartOfTag);
-    return hash.result().low;
-}
-
 } // namespace
 
 bool mayHaveRole(const Record &host)
@@ -79,7 +72,7 @@ struct ServiceIndex::Service {
     struct Entry {
         Stamp stamp = 0;
         std::string host; ///< Unlike a QByteArray, it needs no further memory for a short name.
-        std::array<quint64, 2> states{}; ///< hashOfState() after this change, by Scope.
+        std::array<quint64, 2> states{}; ///< hash64Of() the first part of the tag after this change, by Scope.
     };
 
     /// Returns a null record if there is no such host.
@@ -178,7 +171,7 @@ struct ServiceIndex::Service {
 
     void addToLog(Stamp stamp, QByteArrayView host)
     {
-        const auto state = [this](Scope scope) { return hashOfState(firstPart(hashes[size_t(scope)].entityTag())); };
+        const auto state = [this](Scope scope) { return hash64Of(firstPart(hashes[size_t(scope)].entityTag())); };
         log.push_back({stamp, std::string(asStd(host)), {state(Scope::All), state(Scope::InService)}});
         while (std::ssize(log) > std::min(std::max(minKeptHostChanges, size() / 2), size() + maxSpareHostChanges))
             log.pop_front();
@@ -325,7 +318,7 @@ ServiceIndex::Stamp ServiceIndex::findState(QByteArrayView service, Scope scope,
     constexpr qsizetype sizeOfState = 34;
     if (firstPartOfTag.size() != sizeOfState) // A new client has no state, and needs no search.
         return 0;
-    const quint64 state = hashOfState(firstPartOfTag);
+    const quint64 state = hash64Of(firstPartOfTag);
     const std::lock_guard lock(m_mutex);
     const auto &log = find(service).log;
     const auto entry = std::find_if(log.rbegin(), log.rend(),

@@ -19,11 +19,6 @@ inline constexpr int noOwner = -1;
 inline constexpr int layoutOwner = -2; ///< The line is inside of brackets, or it has several changes.
 inline constexpr int headingOwner = -3; ///< The line opens a new section whose keys are separate changes.
 
-[[nodiscard]] inline bool isCollection(const ConfigValue &value)
-{
-    return value.type == ConfigValue::Type::Object || value.type == ConfigValue::Type::Array;
-}
-
 /// Knows in which lines the values of a file stand, and to which change each line belongs.
 class FileMap
 {

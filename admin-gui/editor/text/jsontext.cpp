@@ -50,9 +50,8 @@ qsizetype endOf(const TextRange &range)
 /// Returns the white space before an offset.
 QByteArray spaceBefore(QByteArrayView json, qsizetype offset)
 {
-    const auto isSpace = [](char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; };
     qsizetype begin = offset;
-    while (begin > 0 && isSpace(json[begin - 1]))
+    while (begin > 0 && isJsonSpace(json[begin - 1]))
         --begin;
     return json.sliced(begin, offset - begin).toByteArray();
 }

@@ -5,6 +5,7 @@
 
 #include "common/text/encoding.h"
 #include "common/values/jsonscanner.h"
+#include "common/values/jsonsyntax.h"
 
 #include <algorithm>
 #include <cctype>
@@ -16,11 +17,6 @@ namespace
 {
 
 using Kind = JsonError::Kind;
-
-bool isSpace(char c)
-{
-    return c == ' ' || c == '\n' || c == '\r' || c == '\t';
-}
 
 /// Returns whether the text is a number as defined by RFC 8259.
 bool isNumber(QByteArrayView letters)
@@ -46,7 +42,7 @@ JsonTokenizer::Token JsonTokenizer::next()
     if (m_failed)
         return Token::Error;
     m_begin = m_end;
-    while (m_begin < m_json.size() && isSpace(m_json[m_begin]))
+    while (m_begin < m_json.size() && isJsonSpace(m_json[m_begin]))
         ++m_begin;
     if (m_begin == m_json.size())
         return atEnd();
@@ -180,7 +176,7 @@ JsonTokenizer::Token JsonTokenizer::text(Token token, Expected after)
 
 qsizetype JsonTokenizer::endOfWord(qsizetype from) const
 {
-    const auto isPart = [](char c) { return !isSpace(c) && !QByteArrayView("{}[],:\"").contains(c); };
+    const auto isPart = [](char c) { return !isJsonSpace(c) && !QByteArrayView("{}[],:\"").contains(c); };
     qsizetype i = from;
     while (i < m_json.size() && isPart(m_json[i]))
         ++i;

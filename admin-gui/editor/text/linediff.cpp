@@ -14,11 +14,6 @@ namespace nesoi
 namespace
 {
 
-QByteArrayView lineOf(const Lines &lines, int line)
-{
-    return lines[static_cast<size_t>(line)];
-}
-
 /// Returns the changes between lines, or between the words of two lines.
 std::vector<LineChange> diffTexts(const Lines &before, const Lines &after)
 {

@@ -15,6 +15,11 @@ using Lines = std::vector<QByteArrayView>;
 /// Returns the lines of a text without their line breaks. After a line break at the end, there is no further line.
 [[nodiscard]] Lines splitLines(QByteArrayView text);
 
+[[nodiscard]] inline QByteArrayView lineOf(const Lines &lines, int line)
+{
+    return lines[static_cast<size_t>(line)];
+}
+
 /// Consecutive lines of a text. The first line is 0.
 struct LineRange {
     int begin = 0;

@@ -52,8 +52,7 @@ ResourceBrowser::Texts texts(int selected)
 
 QByteArray proposedSchemaText(const QByteArray &application)
 {
-    const auto document = parseStrictJson(asStd(application));
-    return toByteArray(printIndented(proposeSchema(document ? *document : ConfigValue())));
+    return toByteArray(printIndented(proposeSchema(parseJsonOrNull(asStd(application)))));
 }
 
 } // namespace

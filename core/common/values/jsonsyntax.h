@@ -10,6 +10,11 @@
 namespace nesoi
 {
 
+[[nodiscard]] constexpr bool isJsonSpace(int c)
+{
+    return c == ' ' || c == '\n' || c == '\r' || c == '\t';
+}
+
 /// Appends a string as JSON, with its quotes. Escapes only what must be escaped.
 void appendJsonString(std::string &out, std::string_view utf8);
 

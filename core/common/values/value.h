@@ -39,6 +39,11 @@ struct ConfigValue {
     void remove(std::string_view name);
 };
 
+[[nodiscard]] inline bool isCollection(const ConfigValue &value)
+{
+    return value.type == ConfigValue::Type::Object || value.type == ConfigValue::Type::Array;
+}
+
 [[nodiscard]] ConfigValue jsonBoolean(bool isTrue);
 template <typename Integer>
 [[nodiscard]] ConfigValue jsonNumber(Integer number)

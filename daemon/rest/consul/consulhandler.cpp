@@ -6,6 +6,7 @@
 #include "clocks.h"
 #include "discovery/consulservice.h"
 #include "gossip/gossipservice.h"
+#include "gossip/hostaddress.h"
 #include "logging.h"
 #include "resource/canonicaljson.h"
 #include "rest/consul/consulcache.h"
@@ -92,8 +93,7 @@ Response consulResponse(const ClusterView &cluster, const ConsulQuery &query, co
 
 QByteArray printConsulAgent(const ClusterView &cluster)
 {
-    const auto self = std::ranges::find(cluster.members, cluster.self, &Member::id);
-    const NetworkAddress address = self == cluster.members.end() ? NetworkAddress() : self->address;
+    const NetworkAddress address = ownAddressIn(cluster);
     QByteArray host = address.toText();
     host.truncate(host.lastIndexOf(':'));
     const QByteArray name = jsonString(cluster.self.toHex());

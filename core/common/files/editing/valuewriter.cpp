@@ -26,11 +26,6 @@ bool isAsciiByte(char c)
     return static_cast<unsigned char>(c) < 0x80;
 }
 
-bool isCollection(const ConfigValue &value)
-{
-    return value.type == ConfigValue::Type::Array || value.type == ConfigValue::Type::Object;
-}
-
 /// Returns whether readers of both YAML 1.1 and 1.2 take this text without quotes for a string. In doubt, they do not.
 bool isPlainYamlString(std::string_view text, bool isInFlow)
 {

@@ -3,6 +3,8 @@
 
 #include "common/files/schemas/schemalinks.h"
 
+#include "common/text/webencoding.h"
+
 #include <algorithm>
 #include <charconv>
 
@@ -11,21 +13,6 @@ namespace nesoi
 
 namespace
 {
-
-/// Decodes the percent escapes of a URI's fragment.
-std::string decodeFragment(std::string_view fragment)
-{
-    std::string decoded;
-    for (std::size_t i = 0; i < fragment.size(); ++i) {
-        unsigned char byte = 0;
-        const char *const text = fragment.data() + i;
-        const bool isEscape
-            = *text == '%' && i + 2 < fragment.size() && std::from_chars(text + 1, text + 3, byte, 16).ptr == text + 3;
-        decoded += isEscape ? static_cast<char>(byte) : *text;
-        i += isEscape ? 2 : 0;
-    }
-    return decoded;
-}
 
 /// Returns the value that a JSON pointer (RFC 6901) names, or null.
 const ConfigValue *followJsonPointer(const ConfigValue *value, std::string_view pointer)
@@ -86,7 +73,7 @@ void SchemaLinks::addChildren(Subschemas &schemas, const ConfigValue *parent)
 void SchemaLinks::addTargets(Subschemas &targets, std::string_view reference) const
 {
     const std::size_t hash = std::min(reference.find('#'), reference.size());
-    const std::string fragment = decodeFragment(reference.substr(std::min(hash + 1, reference.size())));
+    const std::string fragment = percentDecoded(reference.substr(std::min(hash + 1, reference.size())));
     const bool isAnchor = !fragment.empty() && fragment[0] != '/';
     const std::string_view address = reference.substr(0, hash);
     const std::string_view name = isAnchor ? reference.substr(hash) : address.substr(address.rfind('/') + 1);
