@@ -19,6 +19,7 @@ from support.servers import BenchError
 
 SIZES = 50, 500
 MAX_RATIO = 12
+PAUSE_SECONDS = 2  # After a quicker change, the instance would wait before it asks again.
 SETTLING_SECONDS = 9  # An instance reads its files once more after a change.
 
 
@@ -41,6 +42,7 @@ def measure(cluster: Cluster, count: int, changes: int, idle_seconds: int) -> tu
     for version in range(changes + 1):
         write_files(source, count, version)
         reloaded.unlink(missing_ok=True)
+        time.sleep(PAUSE_SECONDS)
         begin = time.monotonic()
         if cluster.start_client("put", "/app/web/config", "source/").wait() != 0:
             raise BenchError((cluster.folder / "clients.log").read_text()[-500:])

@@ -22,7 +22,7 @@ void removeIfUnlocked(const std::filesystem::path &path)
     constexpr std::time_t maxSecondsUntilLock = 3600;
     using Status = struct stat;
     Status status{};
-    if (lstat(path.c_str(), &status) != 0 || !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode)))
+    if (lstat(path.c_str(), &status) != 0 || (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)))
         return;
     std::error_code error;
     if (std::filesystem::is_empty(path, error) && status.st_mtime > std::time(nullptr) - maxSecondsUntilLock)

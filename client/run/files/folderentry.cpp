@@ -130,7 +130,7 @@ bool FolderEntry::makeFolder() const
     const FilePermissions permissions
         = attainable({parent.st_uid, parent.st_gid, 0700U | (parent.st_mode & 055U)}, false);
     const FolderEntry next = temporary();
-    next.remove();
+    std::ignore = next.remove();
     const std::shared_ptr<const int> created = next.makePrivateFolder() ? next.open(O_RDONLY | O_DIRECTORY) : nullptr;
     if (!created)
         return false;

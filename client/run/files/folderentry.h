@@ -53,7 +53,7 @@ public:
     [[nodiscard]] bool makeLink(const std::string &target) const;
     [[nodiscard]] bool moveTo(const FolderEntry &other) const;
     /// Removes a file, a link or an empty folder. Returns true if the entry is gone.
-    bool remove() const;
+    [[nodiscard]] bool remove() const;
     /// Returns the hidden entry that a kill can leave during write() or makeFolder().
     [[nodiscard]] FolderEntry temporary() const;
 

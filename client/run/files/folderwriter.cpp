@@ -12,6 +12,8 @@
 
 #include <algorithm>
 #include <cstring>
+#include <ranges>
+#include <tuple>
 #include <utility>
 
 namespace nesoi::client
@@ -167,7 +169,7 @@ bool FolderWriter::write(const std::string &bytes, Overwrite overwrite)
     const bool hasCopy = intent.write(bytes, own, Overwrite::IfIrreplaceable);
     // An empty file needs no space, and still reveals an interruption.
     const bool isUrgent = isLackOfSpace(errno) && overwrite == Overwrite::AlsoIfDiskIsFull;
-    if (!hasCopy && !(isUrgent && intent.open(O_WRONLY | O_CREAT)))
+    if (!hasCopy && (!isUrgent || !intent.open(O_WRONLY | O_CREAT)))
         return fail(intent);
     m_isMixed = true;
     m_versions.push_back(*next);
@@ -193,8 +195,8 @@ bool FolderWriter::apply(const FolderContent &next, Overwrite overwrite)
     overwrite = std::max(overwrite, m_options.overwrite);
     std::vector<std::string> returning;
     const std::map<std::string, bool> notes = m_notes;
-    for (auto note = notes.rbegin(); note != notes.rend(); ++note) { // A subfolder comes after its files.
-        if (!vacate(note->first, next, returning))
+    for (const auto &[path, hadOriginal] : std::views::reverse(notes)) { // A subfolder comes after its files.
+        if (!vacate(path, next, returning))
             return false;
     }
     const auto comesBack = [&](const std::string &path) { return giveBack(path, overwrite); };
@@ -215,7 +217,7 @@ bool FolderWriter::apply(const FolderContent &next, Overwrite overwrite)
 bool FolderWriter::vacate(const std::string &path, const FolderContent &next, std::vector<std::string> &returning)
 {
     const FolderEntry entry = m_root.at(path);
-    entry.temporary().remove();
+    std::ignore = entry.temporary().remove();
     if (entry.isFolder() ? next.hasSubfolder(path) : next.files.contains(path))
         return true;
     if (const std::optional<FilePermissions> permissions = FilePermissions::of(entry.path()))
@@ -269,8 +271,10 @@ bool FolderWriter::deliver(const std::string &path, const FolderContent &next, O
 {
     for (const std::string &subfolder : subfoldersOf(path)) {
         const FolderEntry entry = m_root.at(subfolder);
-        // Another application may have the note of a missing subfolder.
-        if (!entry.isFolder() && !((claim(subfolder, false) || !entry.exists()) && entry.makeFolder()))
+        if (entry.isFolder())
+            continue;
+        const bool isFree = claim(subfolder, false) || !entry.exists(); // Another application may have its note.
+        if (!isFree || !entry.makeFolder())
             return fail(entry);
     }
     const FolderEntry entry = m_root.at(path);
@@ -337,7 +341,7 @@ bool FolderWriter::claim(const std::string &path, bool mayStay)
 void FolderWriter::dropNote(const std::string &path)
 {
     if (m_notes.erase(path) > 0)
-        storeEntry(path, ".note").remove();
+        std::ignore = storeEntry(path, ".note").remove();
 }
 
 /// Returns whether the path has something that no version has put there. A folder is no edit.
