@@ -9,7 +9,7 @@
 #include "base/progress.h"
 #include "base/workingtree.h"
 #include "common/files/editing/editing.h"
-#include "common/text/encoding.h"
+#include "common/files/formats/folder.h"
 #include "common/text/names.h"
 #include "common/text/spelling.h"
 
@@ -170,8 +170,7 @@ std::string mergeSchemas(const FolderFile &base, const FolderFile &patch)
 
 ConfigFile FolderFile::decoded() const
 {
-    DecodedText text = decodeText(bytes);
-    return {format, text.encoding, std::move(text.text)};
+    return fileOfBytes(bytes, format);
 }
 
 Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile &patch)

@@ -286,7 +286,7 @@ private:
         const ConfigValue &stored = application.stored.value;
         if (application.files.patches.empty() && patchesOf(stored).children.empty())
             return true;
-        Result<ConfigValue, Error> patches = isFolder(stored) ? patchesOf(stored) : patchesToChange(stored);
+        Result<ConfigValue, Error> patches = patchesToChange(stored);
         if (!patches) {
             fail(patches.error().text);
             return false;

@@ -74,7 +74,7 @@ Result<ConfigValue, Error> patchesToChange(const ConfigValue &document)
 {
     const ConfigValue &patches = document.at("for");
     const ConfigValue *file = document.find("config_file");
-    const bool hasOwnFile = file != nullptr && !hasFileMarker(*file);
+    const bool hasOwnFile = file != nullptr && !hasFileMarker(*file) && !isFolder(document);
     if (hasOwnFile || (patches.type != ConfigValue::Type::Object && patches.type != ConfigValue::Type::Null))
         return Error{"/app/" + document.at("name").text + " has its own field named "
                      + (hasOwnFile ? "`config_file`" : "`for`")

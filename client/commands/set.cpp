@@ -115,7 +115,7 @@ void completeRemovals(ConfigValue &patch, const ConfigValue &ofFile, const Confi
 /// Returns an application with the assignments in the patch that --for names.
 Result<ConfigValue, Error> withAssignedPatch(const SetOptions &options, ConfigValue document)
 {
-    Result<ConfigValue, Error> patches = isFolder(document) ? patchesOf(document) : patchesToChange(document);
+    Result<ConfigValue, Error> patches = patchesToChange(document);
     if (!patches)
         return patches;
     const ConfigValue *old = options.resetsPatch ? nullptr : patches->find(options.patchName);

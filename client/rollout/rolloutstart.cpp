@@ -483,13 +483,12 @@ HttpRequest Candidate::request(bool startsRollout) const
         ofFile.contentType = "application/octet-stream"; // It names no format.
         return ofFile;
     }
-    const DecodedText decoded = decodeText(bytes);
     ConfigValue document{ConfigValue::Type::Object, {}, base.children};
     document.remove("config");
     if (format == ConfigFormat::Folder) // Its `config_file` is only a mark.
         document.set("config", parseJsonOrNull(bytes));
     document.set("name", ConfigValue::string(application));
-    document.set("config_file", ConfigFile{format, decoded.encoding, decoded.text}.toMember({}));
+    document.set("config_file", fileOfBytes(bytes, format).toMember({}));
     setPatches(document, *patches);
     return requestTo(path + (startsRollout ? "?document=true" : ""), printCompact(document));
 }

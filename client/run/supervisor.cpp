@@ -96,6 +96,9 @@ void Supervisor::forwardSignal(const signalfd_siginfo &info)
     const bool isReload = (signal == SIGHUP || signal == SIGUSR1 || signal == SIGUSR2) && info.ssi_code != SI_KERNEL;
     if (isReload)
         m_applications.prepareReload();
+    if (isReload && signal == SIGHUP && m_applications.isMixed())
+        return log(
+            "SIGHUP is not passed on, because a folder has files of two versions. Send it again after the repair.");
     if (signal == SIGINT || signal == SIGQUIT)
         m_tree.sendThroughShells(signal);
     else if (!isReload || !m_tree.sendToHandlers(signal))

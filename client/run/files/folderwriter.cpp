@@ -259,6 +259,8 @@ bool FolderWriter::giveBack(const std::string &path, Overwrite overwrite)
     if ((keepsInode && copy()) || original.moveTo(entry) || copy()) { // A mount point can only be overwritten.
         if (original.remove())
             dropNote(path);
+        log(entry.path().string() + " is no longer in /app/" + m_name
+            + ". It was there before, so its original is back.");
         return true;
     }
     if (entry.exists() && !entry.isFolder())

@@ -40,8 +40,7 @@ std::string documentOf(const SharedOffer &offer)
     const Configuration &content = offer->configuration;
     if (content.format == ConfigFormat::Folder) // Its `config` would not tell which files have a secret.
         return printCompact(jsonObject({{"folder", jsonString(content.bytes)}}));
-    const DecodedText decoded = decodeText(content.bytes);
-    const ConfigFile file{content.format, decoded.encoding, decoded.text};
+    const ConfigFile file = fileOfBytes(content.bytes, content.format);
     return printCompact(jsonObject({{"config", content.values}, {"config_file", file.toMember(content.values)}}));
 }
 

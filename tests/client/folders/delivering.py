@@ -245,7 +245,7 @@ class Permissions(FolderTest):
                          [(USER, GROUP, 0o644), (USER, GROUP, 0o755), (USER, GROUP, 0o640), (USER, USER, 0o600)])
         self.assert_private(KEY)
         self.store({"z": "z"})
-        self.shell(f"{AS_USER} {RUN} -- true")
+        self.assertIn("so its original is back", self.shell(f"{AS_USER} {RUN} -- true").stderr)
         self.assertEqual((tree(self.conf), self.modes("was")), ({"was": "old", "z": "z"}, [(0, 0, 0o644)]))
 
     def test_nesoi_without_root_keeps_the_owner_of_a_file_that_it_can_write(self):

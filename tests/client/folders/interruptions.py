@@ -152,3 +152,18 @@ class FullDisks(FolderTest):
         self.await_refusal(self.store(self.first | {"0.conf": "2", "large": "small"}), "write")
         self.assertEqual(tree(self.conf), self.first | {"large": "x" * 100_000})
         self.await_loads(self.first)
+
+    def test_a_mix_that_cannot_be_repaired_gets_no_reload(self):
+        self.store(self.first)
+        client = self.start(f"{RUN} -- sh -c 'trap ./load HUP; ./load; while :; do sleep 0.1; done'")
+        self.await_loads(self.first)
+        client.process.send_signal(signal.SIGSTOP)
+        (self.conf / ".nesoi-folder/web.next").touch()  # As if another instance had been killed
+        (self.conf / "0.conf").write_text("2")
+        self.assertEqual(self.start("mount -o remount,bind,ro conf").exit_code(), 0)
+        client.process.send_signal(signal.SIGCONT)
+        client.process.send_signal(signal.SIGHUP)
+        client.await_output("SIGHUP is not passed on")
+        self.assertEqual(self.start("mount -o remount,bind,rw conf").exit_code(), 0)
+        client.process.send_signal(signal.SIGHUP)
+        self.await_loads(self.first, self.first)
