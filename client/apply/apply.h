@@ -35,9 +35,9 @@ std::vector<std::string> parseFolderApps(const std::string &list);
 /// invalid.
 std::optional<std::string> parseNamePrefix(std::string_view text);
 
-/// Prints a file as `apply` would store it. Returns the exit code. name: such as shop, shop.schema or /app/prod-shop,
-/// or web/sites/a.conf for one file of a folder.
-int printFolderFile(const ApplyOptions &options, const std::string &name);
+/// Prints a file as `apply` would store it. Returns the exit code. printed: such as shop, shop.schema or
+/// /app/prod-shop, or web/sites/a.conf for one file of a folder.
+int printFolderFile(const ApplyOptions &options, const std::string &printed);
 
 /// Prints how a folder differs from the cluster. Returns 0 if it does not, 1 if it does, and more after an error.
 int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson);

@@ -39,9 +39,9 @@ struct SubfolderReader {
                 continue;
             const std::string removed = path.substr(0, path.size() - removalSuffix.size());
             if (!isPatch && !files.contains(removed))
-                folder.unusable.push_back(
-                    {subfolder + path
-                     + ": No earlier folder has the file to remove. Correct this name, or delete it."});
+                folder.unusable.push_back({subfolder + path
+                                           + ": No earlier folder has the file to remove. Correct this name, or delete "
+                                             "it. To remove a subfolder, name each of its files."});
             files[removed] = {};
         }
         for (const auto &[path, file] : local->files) {

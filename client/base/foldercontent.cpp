@@ -50,6 +50,12 @@ std::string FolderContent::print() const
     return printIndented(entries);
 }
 
+bool FolderContent::isPrivate(const std::string &path) const
+{
+    const auto file = files.find(path);
+    return secrets.contains(path) || (file != files.end() && hasPrivateKey(file->second.text));
+}
+
 bool FolderContent::hasSubfolder(const std::string &path) const
 {
     const auto inner = files.lower_bound(path + '/');

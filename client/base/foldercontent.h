@@ -24,6 +24,8 @@ struct FolderContent {
     /// Returns nothing if the bytes are damaged, or if a path could leave the folder. Empty bytes have no files.
     static std::optional<FolderContent> parse(const std::string &bytes);
     [[nodiscard]] std::string print() const;
+    /// Returns whether a file has a secret or a private key, so that other users must not read it.
+    [[nodiscard]] bool isPrivate(const std::string &path) const;
     [[nodiscard]] bool hasSubfolder(const std::string &path) const;
 };
 

@@ -51,6 +51,7 @@ struct FolderWalk {
     std::filesystem::path workingTree = workingTreeOf(top);
     std::vector<std::string> files{};
     std::vector<std::string> skipped{};
+    std::vector<std::string> links{};
     std::map<std::string, std::vector<std::string>> faults{}; ///< The entries that the user must change, by the cause
     std::set<std::filesystem::path> openFolders{}; ///< Canonical
     std::size_t entries = 0;
@@ -112,6 +113,8 @@ std::optional<Error> FolderWalk::addEntry(const std::string &path)
                             + ". Replace it by its target, or store a copy of the folder that `cp -rL` has made.");
     if (openFolders.contains(target))
         return addFault(path, "A link leads back to a folder that contains it. Remove that link.");
+    if (std::filesystem::is_symlink(top / path, error))
+        links.push_back(path);
     if (std::filesystem::is_directory(target, error))
         return addFolder(path + '/', target);
     const std::uintmax_t size = std::filesystem::file_size(target, error);
@@ -132,13 +135,13 @@ std::optional<Error> FolderWalk::addEntry(const std::string &path)
 }
 
 /// Returns errno, or 0.
-int createLocalFile(const std::filesystem::path &path, std::string_view bytes)
+int createLocalFile(const std::filesystem::path &path, std::string_view bytes, mode_t mode)
 {
     std::error_code error;
     std::filesystem::create_directories(path.parent_path(), error);
     if (error)
         return error.value();
-    const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    const int file = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
     if (file < 0)
         return errno;
     const int writeError = writeToDescriptor(file, bytes) ? 0 : errno;
@@ -161,7 +164,7 @@ Result<LocalFolder, Error> readLocalFolder(const std::string &path, std::optiona
         faults += (faults.empty() ? "" : " ") + listOf(paths, maxFolderFiles) + ": " + fault;
     if (!faults.empty())
         return Error{faults};
-    LocalFolder folder{{}, std::move(walk.skipped)};
+    LocalFolder folder{{}, std::move(walk.skipped), std::move(walk.links)};
     const bool hasFormat = format && format != ConfigFormat::Folder;
     for (const std::string &file : walk.files) {
         const auto bytes = readInWorkingTree(walk.top / file, walk.workingTree, maxFileDocumentBytes);
@@ -185,6 +188,9 @@ Result<FileOrFolder, Error> readFileOrFolder(const std::string &path, std::optio
         return folder.error();
     if (!folder->skipped.empty())
         log("Skipped in " + path + ": " + listOf(folder->skipped, maxFolderFiles) + '.');
+    if (!folder->links.empty())
+        log("These links count as copies, so a change of a target in Nesoi does not reach them: "
+            + listOf(folder->links) + '.');
     if (folder->files.empty())
         return Error{"The folder " + path + " has no file to store. An application needs at least one."};
     return FileOrFolder{folderOfFiles(folder->files).text, ConfigFormat::Folder};
@@ -202,7 +208,8 @@ std::optional<Error> writeLocalFolder(const std::string &path, const FolderFiles
         return Error{path + " is not empty, and --into overwrites nothing. Name a new or empty folder."};
     std::signal(SIGXFSZ, SIG_IGN); // It would end the process before the removal.
     for (const auto &[name, file] : files) {
-        if (const int cause = createLocalFile(top / name, file.bytes()); cause != 0) {
+        const mode_t mode = hasPrivateKey(file.text) ? 0600 : 0666;
+        if (const int cause = createLocalFile(top / name, file.bytes(), mode); cause != 0) {
             for (const auto &written : files)
                 std::filesystem::remove_all(top / written.first.substr(0, written.first.find('/')), error);
             if (isNew)

@@ -18,6 +18,7 @@ namespace nesoi::client
 struct LocalFolder {
     FolderFiles files;
     std::vector<std::string> skipped; ///< Paths inside the folder. Those of subfolders end with a slash.
+    std::vector<std::string> links; ///< The paths that have got the content of their targets
 };
 
 /// Reads a folder with its subfolders, and checks its paths, links and limits. It parses no file, and may return none.

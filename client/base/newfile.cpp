@@ -54,6 +54,19 @@ std::optional<ConfigFormat> evidentFormatOf(const std::string &file, const Confi
     return hasUnknownExtension(file) ? std::nullopt : std::optional(formatOfNewFile(file, {}, current).format);
 }
 
+std::string keepUncheckedFiles(const std::string &folder, const ConfigValue &current)
+{
+    auto files = filesOfFolder(parseJsonOrNull(folder));
+    if (!files || !isFolder(current))
+        return folder;
+    for (const ConfigValue &entry : current.at("config").children) {
+        const auto file = entry.at("format").text == "text" ? files->find(entry.key) : files->end();
+        if (file != files->end() && !parseConfig(file->second.format, file->second.text))
+            file->second.format = ConfigFormat::Text;
+    }
+    return folderOfFiles(*files).text;
+}
+
 bool isEmptyInput(const std::string &file, std::string_view bytes)
 {
     return isNamelessFile(file) && isBlankText(bytes);

@@ -34,6 +34,9 @@ struct NewFileFormat {
 /// Returns the format of formatOfNewFile(), or nothing if only the parsed content can tell it.
 [[nodiscard]] std::optional<ConfigFormat> evidentFormatOf(const std::string &file, const ConfigValue &current);
 
+/// Returns the JSON of a new folder, in which each invalid file stays unchecked if it is stored as text.
+[[nodiscard]] std::string keepUncheckedFiles(const std::string &folder, const ConfigValue &current);
+
 /// Returns whether a nameless file has only white space.
 [[nodiscard]] bool isEmptyInput(const std::string &file, std::string_view bytes);
 

@@ -144,7 +144,8 @@ Result<DiffOperand, int> readFileOperand(Nodes &nodes, const std::string &file, 
         = checkFileLimits(nodes, name, local->bytes, local->format ? local->format : evidentFormatOf(file, stored)))
         return logRefusal(*refusal);
     const ConfigFormat format = local->format ? *local->format : formatOfNewFile(file, local->bytes, stored).format;
-    const Result<ConfigValue, Error> document = withConfigFile(stored, local->bytes, format);
+    const Result<ConfigValue, Error> document
+        = withConfigFile(stored, isFolder(stored) ? keepUncheckedFiles(local->bytes, stored) : local->bytes, format);
     if (!document)
         return logError(file + " is not valid " + std::string(formatName(format)) + ": " + document.error().text);
     return DiffOperand{*document, application.schema};

@@ -331,8 +331,8 @@ Command makeHistoryCommand(CommonOptions &common)
     command.check = [options] {
         const std::optional<Error> error = options->filter.normalize(std::nullopt);
         if (const std::optional<FolderFilePath> file = FolderFilePath::parse(options->path))
-            return std::optional(Error{"The files of a folder have one history: nesoi history " + file->application
-                                       + " --key " + quotedForShell(file->name)});
+            return std::optional(
+                Error{"The files of a folder have one history: nesoi history " + file->application + " --key PATH"});
         return error ? error : normalizeResourcePath("history", options->path);
     };
     command.run = [options, &common]() -> int {

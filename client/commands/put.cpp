@@ -30,11 +30,12 @@ namespace
 /// A larger schema, policy or token is sent as it is, so that a node can refuse it before anything parses it.
 constexpr std::size_t maxConvertedBytes = maxFileDocumentBytes;
 
-struct PutOptions : ChangeOptions {
+struct PutOptions {
     std::string path;
     std::string file = "-";
     std::string format; ///< Of a configuration file. If it is empty, the name of the file or else the node decides.
     std::string patchName;
+    ChangeOptions change;
 };
 
 std::optional<Error> checkPut(const CommonOptions &common, const PutOptions &options)
@@ -43,14 +44,18 @@ std::optional<Error> checkPut(const CommonOptions &common, const PutOptions &opt
         return problem;
     const bool isOfFolder = FolderFilePath::parse(options.path).has_value();
     const bool takesFolder = isConfigPath(options.path) && !hasParameter(options.path, "format");
-    if (std::error_code error;
-        !takesFolder && options.file != "-" && std::filesystem::is_directory(options.file, error))
+    std::error_code error;
+    const bool hasFolder = options.file != "-" && std::filesystem::is_directory(options.file, error);
+    if (hasFolder && isOfFolder)
+        return Error{options.file + " is a folder, but this path takes one file. To add a subfolder, save all files "
+                     + "with nesoi get --into, copy it there, and store the whole folder."};
+    if (hasFolder && !takesFolder)
         return Error{options.file + " is a folder. To store its files as one application, use: nesoi put /app/"
                      + (options.path.starts_with("/app/") ? nameInPath(options.path) : "NAME") + "/config "
                      + options.file};
     if (!options.format.empty() && !takesFolder && !isOfFolder)
         return wrongValue("--format needs a path such as /app/shop/config", options.path);
-    if (options.isDryRun && !isOfFolder && !hasOwnHistory(resourceOfPath(options.path)))
+    if (options.change.isDryRun && !isOfFolder && !hasOwnHistory(resourceOfPath(options.path)))
         return wrongValue("--dry-run needs one application, schema, host, web-hook, token or policy", options.path);
     return checkInput(common, options.file, "FILE");
 }
@@ -130,7 +135,7 @@ int putFile(CommonOptions &common, const PutOptions &options)
     const std::string &file = options.file;
     std::optional<ConfigFormat> format = parseFormat(options.format);
     if (const std::optional<FolderFilePath> inFolder = FolderFilePath::parse(path))
-        return changeFolderFile(common, {*inFolder, {}, format, options.patchName}, file, options);
+        return changeFolderFile(common, {*inFolder, {}, format, options.patchName}, file, options.change);
     Requester requester(common);
     Result<FileOrFolder, Error> input = readFileOrFolder(file, format);
     if (!input)
@@ -150,7 +155,8 @@ int putFile(CommonOptions &common, const PutOptions &options)
         body = withJoinedWaves(*body);
     const bool lacksFormat = isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format");
     ConfigValue current;
-    if ((lacksFormat && hasUnknownExtension(file)) || (isConfigPath(path) && isEmptyInput(file, *body))) {
+    if ((lacksFormat && hasUnknownExtension(file)) || format == ConfigFormat::Folder
+        || (isConfigPath(path) && isEmptyInput(file, *body))) {
         const std::optional<std::string> document
             = requester.send(commandRequest("GET", "/app/" + nameInPath(path)), true);
         if (!document)
@@ -159,15 +165,18 @@ int putFile(CommonOptions &common, const PutOptions &options)
     }
     if (const std::optional<Error> problem = checkEmptyInput(file, *body, current))
         return logError(problem->text);
+    if (format == ConfigFormat::Folder)
+        body = keepUncheckedFiles(*body, current);
     const NewFileFormat chosen = lacksFormat ? formatOfNewFile(file, *body, current) : NewFileFormat();
     if (lacksFormat)
         format = chosen.format;
     const std::string target = format ? withParameter(path, "format=" + std::string(formatName(*format))) : path;
     if (isConfigPath(path))
         warnOfDocumentAsFile(*body);
-    if (options.isDryRun) {
+    if (options.change.isDryRun) {
         logWarning(chosen.warning);
-        return runDry(common.nodes, commandRequest("PUT", target, *body), {options.showsSecrets, common.printsJson});
+        return runDry(common.nodes, commandRequest("PUT", target, *body),
+                      {options.change.showsSecrets, common.printsJson});
     }
     AffectedInstances affected(common.nodes, {path});
     const std::optional<std::string> text = requester.write("PUT", target, *body);
@@ -215,8 +224,8 @@ Command makePutCommand(CommonOptions &common)
          .refusesEmptyValue = true},
         formatOption(options->format, "by the extension of FILE, or else\nthe current format"),
         filePatchOption(options->patchName, options->path),
-        dryRunOption(options->isDryRun),
-        showSecretsOption(options->showsSecrets),
+        dryRunOption(options->change.isDryRun),
+        showSecretsOption(options->change.showsSecrets),
         reasonOption(common),
         emergencyOption(common),
         copiesOption(common),

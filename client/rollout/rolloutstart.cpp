@@ -103,7 +103,7 @@ int pinLatestSecrets(Nodes &nodes, Candidate &candidate, const RolloutOptions &o
         if (!latest.contains(name)) // The node gives a new reference the latest version.
             continue;
         if (!isSecretVersionId(latest[name]))
-            return logError("The secret " + name + " has no version. To store one: nesoi secret put " + name);
+            return logError("The secret " + name + " has no version. Store one with nesoi secret put.");
         candidate.pins[name] = latest[name];
     }
     return Success;
@@ -549,6 +549,9 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
     setPins(*after, candidate.pins);
     if (!options.printsJson)
         printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(current, *after));
+    const auto leaves = [&after](const ConfigValue &entry) { return after->at("config").find(entry.key) == nullptr; };
+    if (isFolder(current) && std::ranges::any_of(current.at("config").children, leaves))
+        log(originalsNote);
     if (!hasFileMarker(current.at("config_file")) && !isFolder(current))
         log("Note: a rollout needs a file, so " + path + " will keep its values as a JSON file.");
     return startRollout(nodes, candidate, options);
@@ -571,6 +574,8 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     const ConfigValue before = parseResponse(current.body);
     if (const std::optional<Error> problem = checkEmptyInput(file, bytes, before))
         return logError(problem->text);
+    if (format == ConfigFormat::Folder)
+        bytes = keepUncheckedFiles(bytes, before);
     if (!format) {
         if (const auto refusal = hasUnknownExtension(file) ? checkFileLimits(nodes, application, bytes) : std::nullopt)
             return reportRefusal(*refusal, options.printsJson);

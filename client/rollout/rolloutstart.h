@@ -15,6 +15,10 @@
 namespace nesoi::client
 {
 
+/// For a change that removes a file from a folder.
+inline constexpr const char *originalsNote
+    = "Note: on a host where a removed file was there before Nesoi, its original comes back. An edited file stays.";
+
 /// A new configuration file for an application, or new patches, or both.
 struct Candidate {
     std::string application;

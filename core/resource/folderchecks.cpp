@@ -18,17 +18,6 @@ namespace
 
 constexpr std::string_view markText = "{\n    \"nesoi_folder\": 1\n  }";
 
-bool hasPrivateKey(std::string_view text)
-{
-    for (const std::string_view end : {"PRIVATE KEY-----", "PRIVATE KEY BLOCK-----"}) {
-        const size_t header = text.find(end);
-        const size_t key = header < text.size() ? text.find_first_not_of(" \t\r\n", header + end.size()) : header;
-        if (key < text.size() && !text.substr(key).starts_with(secretReferenceStart))
-            return true;
-    }
-    return false;
-}
-
 /// Parses the files of one document, one at a time.
 struct FolderParser {
     static constexpr size_t maxWarnings = 200; ///< Far more than a response has room for

@@ -294,7 +294,8 @@ RouteMatch matchRoute(std::optional<size_t> rule, const QByteArray &path)
     if (access == Access::Resource || access == Access::Registration || access == Access::Reading
         || access == Access::ResourceOfAdministrator) {
         const bool endsInFile = QByteArrayView(match.route->pattern).endsWith("{path}"); // It may have any name.
-        match.resource = resourceIn(endsInFile ? path.left(path.indexOf("/files/", qstrlen("/app/"))) : path);
+        match.resource
+            = resourceIn(endsInFile ? path.left(path.indexOf("/files/", QByteArrayView("/app/").size())) : path);
         if (!match.resource)
             return {.problem = whyUnknown(path)};
     }

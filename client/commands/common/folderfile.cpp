@@ -175,6 +175,8 @@ int changeFolderFile(CommonOptions &common, FolderFileChange change, const std::
             continue;
         logWarnings(response.warnings);
         affected.logChange(path, response.etag);
+        if (!change.bytes)
+            log(originalsNote);
         const bool isNew = before.at("config").find(change.file.name) == nullptr
             && before.at("for").at(change.patchName).find(change.file.name) == nullptr;
         const std::string line = (!change.bytes ? "deleted "

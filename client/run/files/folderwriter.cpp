@@ -36,6 +36,19 @@ bool hasBytes(const FolderEntry &entry, const std::string &bytes)
     return entry.read(bytes.size()) == bytes;
 }
 
+/// A note is a link whose target is this text and the path.
+std::string startOfNote(const std::string &application, bool hadOriginal)
+{
+    return application + (hadOriginal ? " replaced " : " created ");
+}
+
+/// Returns an empty text if there is no such note.
+std::string textOfNote(const std::filesystem::path &note)
+{
+    std::error_code error;
+    return std::filesystem::read_symlink(note, error);
+}
+
 } // namespace
 
 FolderWriter::FolderWriter(const RunOptions::Application &application, const RunOptions &options, Departed departed)
@@ -74,10 +87,9 @@ void FolderWriter::load()
     std::error_code error;
     for (std::filesystem::directory_iterator entry(m_store.path(), error), end; !error && entry != end;
          entry.increment(error)) {
-        std::error_code noLink;
-        const std::string note = std::filesystem::read_symlink(entry->path(), noLink);
+        const std::string note = entry->path().extension() == ".note" ? textOfNote(entry->path()) : "";
         for (const bool hadOriginal : {false, true}) {
-            const std::string start = m_name + (hadOriginal ? " replaced " : " created ");
+            const std::string start = startOfNote(m_name, hadOriginal);
             if (note.starts_with(start) && !checkFolderPath(note.substr(start.size())))
                 m_notes[note.substr(start.size())] = hadOriginal;
         }
@@ -112,7 +124,8 @@ bool FolderWriter::check(const FolderContent &next)
 {
     const auto isFreeSubfolder = [this](const std::string &path) { return checkPath(path, true); };
     return m_isUsable && std::ranges::all_of(next.files, [&](const auto &file) {
-               return std::ranges::all_of(subfoldersOf(file.first), isFreeSubfolder) && checkPath(file.first, false);
+               return std::ranges::all_of(subfoldersOf(file.first), isFreeSubfolder) && checkPath(file.first, false)
+                   && checkOwner(file.first, file.second);
            });
 }
 
@@ -124,11 +137,7 @@ bool FolderWriter::checkPath(const std::string &path, bool isSubfolder)
         return fail(start + "it belongs to " + option->second + ". Give each option its own files.");
     if (isSubfolder && entry.exists() && !entry.isFolder() && !written().files.contains(path))
         return fail(start + "it must be a folder, and links are not followed. Move it away.");
-    if (isSubfolder)
-        return true;
-    if (!m_notes.contains(path) && storeEntry(path, ".note").exists())
-        return fail(start + "it belongs to another application. Remove the file from one of them.");
-    if (!entry.isFolder())
+    if (isSubfolder || !entry.isFolder())
         return true;
     std::error_code error;
     for (std::filesystem::recursive_directory_iterator inner(entry.path(), error), end; !error && inner != end;
@@ -137,6 +146,36 @@ bool FolderWriter::checkPath(const std::string &path, bool isSubfolder)
             && !written().files.contains(inner->path().lexically_relative(m_root.path()).string()))
             return fail(start + "it is a folder with other files. Move them away.");
     }
+    return true;
+}
+
+/// The file of another application may only be taken over if nothing is lost, as after that was renamed.
+bool FolderWriter::checkOwner(const std::string &path, const ConfigFile &file)
+{
+    const std::string note = m_notes.contains(path) ? "" : textOfNote(storeEntry(path, ".note").path());
+    if (note.empty())
+        return true;
+    const std::string owner = note.substr(0, note.find(' '));
+    const FolderEntry entry = m_root.at(path);
+    const std::string start = entry.path().string() + " cannot be written for /app/" + m_name
+        + ": it belongs to another application, /app/" + owner + ". ";
+    if (std::ranges::count(m_options.applications, owner, &RunOptions::Application::name) > 0)
+        return fail(start + "Remove the file from one of them.");
+    return !entry.exists() || hasBytes(entry, file.bytes())
+        || fail(start + "If this folder no longer gets that one, delete the file.");
+}
+
+/// Moves the note of another application to this one, which then also has the original.
+bool FolderWriter::takeOver(const std::string &path)
+{
+    const FolderEntry note = storeEntry(path, ".note");
+    if (m_notes.contains(path) || !note.exists())
+        return true;
+    const bool hasOriginal = storeEntry(path, ".original").exists();
+    const FolderEntry next = note.temporary();
+    if (!next.remove() || !next.makeLink(startOfNote(m_name, hasOriginal) + path) || !next.moveTo(note))
+        return fail(note);
+    m_notes[path] = hasOriginal;
     return true;
 }
 
@@ -221,7 +260,7 @@ bool FolderWriter::vacate(const std::string &path, const FolderContent &next, st
     if (entry.isFolder() ? next.hasSubfolder(path) : next.files.contains(path))
         return true;
     if (const std::optional<FilePermissions> permissions = FilePermissions::of(entry.path()))
-        m_departed[{path, written().secrets.contains(path)}] = *permissions;
+        m_departed[{path, written().isPrivate(path)}] = *permissions;
     const FolderEntry original = storeEntry(path, ".original");
     if (!original.exists()) {
         const bool isCreated = !m_notes.at(path); // Otherwise the original has not left yet, or is back already.
@@ -285,15 +324,14 @@ bool FolderWriter::deliver(const std::string &path, const FolderContent &next, O
     const bool isThere = hasBytes(entry, bytes);
     if (!isThere && m_notes.contains(path))
         keepEdit(path);
-    if (!claim(path, true))
+    if (!takeOver(path) || !claim(path, true))
         return false;
 
     const FolderEntry::Status status = entry.status();
-    const bool hasSecret = next.secrets.contains(path);
+    const bool hasSecret = next.isPrivate(path);
     const bool becomesPrivate = hasSecret && (status.st_mode & S_IRWXO) != 0;
-    const bool losesSecret = !hasSecret && std::ranges::any_of(m_versions, [&path](const FolderContent &version) {
-        return version.secrets.contains(path);
-    });
+    const bool losesSecret = !hasSecret
+        && std::ranges::any_of(m_versions, [&path](const FolderContent &version) { return version.isPrivate(path); });
     if (isThere && entry.exists() && !becomesPrivate && !losesSecret)
         return true;
     const FilePermissions first
@@ -322,11 +360,13 @@ bool FolderWriter::claim(const std::string &path, bool mayStay)
     const FolderEntry entry = m_root.at(path);
     const FolderEntry note = storeEntry(path, ".note");
     const bool exists = entry.exists();
-    if (!note.makeLink(m_name + (exists ? " replaced " : " created ") + path))
+    if (!note.makeLink(startOfNote(m_name, exists) + path))
         return fail(note);
     m_notes[path] = exists;
     if (!exists)
         return true;
+    if (S_ISLNK(entry.status().st_mode))
+        log("The link " + entry.path().string() + " is replaced, so it no longer follows its target.");
     const std::optional<FilePermissions> permissions = FilePermissions::of(entry.path());
     FilePermissions ofCopy = original.attainable(permissions.value_or(FilePermissions()), false);
     ofCopy.mode = permissions.value_or(ofCopy).mode;

@@ -57,6 +57,8 @@ public:
 private:
     void load();
     [[nodiscard]] bool checkPath(const std::string &path, bool isSubfolder);
+    [[nodiscard]] bool checkOwner(const std::string &path, const ConfigFile &file);
+    [[nodiscard]] bool takeOver(const std::string &path);
     [[nodiscard]] bool apply(const FolderContent &next, Overwrite overwrite);
     [[nodiscard]] bool vacate(const std::string &path, const FolderContent &next, std::vector<std::string> &returning);
     [[nodiscard]] bool giveBack(const std::string &path, Overwrite overwrite);

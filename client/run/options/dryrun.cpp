@@ -242,7 +242,9 @@ void DryRun::checkFolder(const RunOptions::Application &application, const Share
     }
     const bool changes = !folder.has(*content);
     m_needsReload = m_needsReload || changes || reloadMarkOf(anchorOfFolder(application)).read();
-    const char *effect = !exists ? " would be created: " : changes ? " would be changed: " : " is unchanged: ";
+    const char *effect = !exists ? " would be created as a folder: "
+        : changes                ? " would be changed: "
+                                 : " is unchanged: ";
     printLines({application.file + effect + "/app/" + application.name + ", version " + offer->version() + '.'});
 }
 

@@ -90,7 +90,7 @@ bool FileToVerify::fillFolder(const std::string &bytes, bool isBeside) const
         const FolderEntry entry = root.at(path);
         const FilePermissions permissions
             = FilePermissions::of(m_original + '/' + path).value_or(entry.inheritedPermissions());
-        const FilePermissions attainable = entry.attainable(permissions, content.secrets.contains(path));
+        const FilePermissions attainable = entry.attainable(permissions, content.isPrivate(path));
         const std::shared_ptr<const int> created = entry.open(O_WRONLY | O_CREAT | O_EXCL);
         if (!created)
             return false;

@@ -187,6 +187,23 @@ class Ownership(FolderTest):
             self.assertIn(f"it belongs to {owner}", self.deliver({path: "x"}, options, 1))
         self.assertEqual(tree(self.conf), TWO | others)
 
+    def test_a_renamed_application_takes_the_files_over_with_their_originals(self):
+        self.shell("mkdir conf; printf mine >conf/a")
+        self.deliver({"a": "1", "b": "1"})
+        run = "nesoi run --app other=conf/ -- true"
+        self.store({"a": "1", "b": "2"}, "other")
+        self.assertIn("/app/shop. If this folder no longer gets", self.shell(run, 1).stderr)
+        self.shell(f"rm conf/b; {run}")
+        self.assertEqual(tree(self.conf), {"a": "1", "b": "2"})
+        self.store({"z": "z"}, "other")
+        self.shell(run)
+        self.assertEqual(tree(self.conf), {"a": "mine", "z": "z"})
+
+    def test_others_cannot_read_a_private_key_that_is_no_secret(self):
+        self.shell("mkdir -m755 conf")
+        self.deliver({"crt": "public", "key": "-----BEGIN PRIVATE KEY-----\nMC4CAQAw\n"})
+        self.assertEqual([permissions(self.conf / name)[2] for name in ("crt", "key")], [0o644, 0o640])
+
     def test_two_instances_share_a_folder(self):
         self.start_sidecar(files=ONE)
         second = self.start(f"{RUN} --reload ./verify")

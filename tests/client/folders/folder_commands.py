@@ -133,6 +133,20 @@ class WholeFolders(FolderTest):
         self.expect(0, "put", CONFIG, self.source, "--format", "text")
         self.expect(0, "put", SHOP + "/files/sites/b.json", text="{{ other }}")
         self.assertEqual(self.saved(), FILES | {"sites/b.json": b"{{ other }}"})
+        self.expect(0, "put", CONFIG, self.source)
+        entries = json.loads(self.expect(0, "get", CONFIG).stdout)
+        self.assertEqual((entries["sites/b.json"]["format"], entries["pool.yaml"]), ("text", "max: 20\n"))
+        self.expect(0, "diff", SHOP, self.source)
+        self.assertIn("Nothing differs", self.expect(0, "rollout", SHOP, self.source).stdout)
+
+    def test_a_private_key_is_saved_for_its_owner_and_a_link_is_named(self):
+        (self.source / "tls.key").write_text("-----BEGIN PRIVATE KEY-----\nMC4CAQAw\n-----END PRIVATE KEY-----\n")
+        (self.source / "enabled").symlink_to("main.conf")
+        log = self.expect(0, "put", CONFIG, self.source).stderr
+        self.assertRegex(log, "(?s)count as copies.*: enabled.*tls.key: .*nesoi secret put")
+        self.saved()
+        self.assertEqual((self.folder / "copy1/tls.key").stat().st_mode & 0o777, 0o600)
+        self.assertIn("its original comes back", self.expect(0, "delete", SITE).stderr)
 
     def test_a_file_and_a_folder_never_replace_each_other(self):
         self.assertIn(f"nesoi put {CONFIG} {self.source}", self.refusal(2, "put", SHOP, self.source))

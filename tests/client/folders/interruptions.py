@@ -158,12 +158,14 @@ class FullDisks(FolderTest):
         client = self.start(f"{RUN} -- sh -c 'trap ./load HUP; ./load; while :; do sleep 0.1; done'")
         self.await_loads(self.first)
         client.process.send_signal(signal.SIGSTOP)
-        (self.conf / ".nesoi-folder/web.next").touch()  # As if another instance had been killed
+        (self.conf / ".nesoi-folder/shop.next").touch()  # As if another instance had been killed
         (self.conf / "0.conf").write_text("2")
         self.assertEqual(self.start("mount -o remount,bind,ro conf").exit_code(), 0)
         client.process.send_signal(signal.SIGCONT)
+        client.await_output("has files of two versions")
         client.process.send_signal(signal.SIGHUP)
         client.await_output("SIGHUP is not passed on")
         self.assertEqual(self.start("mount -o remount,bind,rw conf").exit_code(), 0)
+        client.await_output("of one version again")
         client.process.send_signal(signal.SIGHUP)
         self.await_loads(self.first, self.first)

@@ -162,6 +162,17 @@ std::size_t sizeOfFolder(const FolderFiles &files)
     return size;
 }
 
+bool hasPrivateKey(std::string_view text)
+{
+    for (const std::string_view end : {"PRIVATE KEY-----", "PRIVATE KEY BLOCK-----"}) {
+        const size_t header = text.find(end);
+        const size_t key = header < text.size() ? text.find_first_not_of(" \t\r\n", header + end.size()) : header;
+        if (key < text.size() && !text.substr(key).starts_with(secretReferenceStart))
+            return true;
+    }
+    return false;
+}
+
 ConfigValue withParsedFiles(ConfigValue entries)
 {
     for (ConfigValue &entry : entries.children) {

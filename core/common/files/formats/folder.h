@@ -62,6 +62,9 @@ struct FolderError {
 /// Returns what counts for --max-body: the bytes of the files and of their paths.
 [[nodiscard]] std::size_t sizeOfFolder(const FolderFiles &files);
 
+/// Returns whether the text of a file has a private key in PEM, and not only a reference to one.
+[[nodiscard]] bool hasPrivateKey(std::string_view text);
+
 /// Returns the entries of a folder or a patch with each file replaced by its values. An invalid file gives its text.
 [[nodiscard]] ConfigValue withParsedFiles(ConfigValue entries);
 
