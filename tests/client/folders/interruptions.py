@@ -22,7 +22,7 @@ SAMPLE = 20  # Steps for each test. With NESOI_SEEDS=all, it tries each one.
 
 
 @needs("gcc", "long", cores=1)
-class Kills(FolderTest):
+class KillsInFolders(FolderTest):
     def setUp(self):
         super().setUp()
         self.library = self.folder / "killafterstep.so"
@@ -94,7 +94,7 @@ class Kills(FolderTest):
 
 
 @needs("long", "namespaces")
-class FullDisks(FolderTest):
+class FoldersOnFullDisks(FolderTest):
     """The folder is a small disk of its own, and there is no cache."""
 
     def setUp(self):
