@@ -171,6 +171,8 @@ std::map<QByteArray, Expectation> expectations()
     hookTest.methods["GET"] = readers(405);
     const auto absent = [](const char *path) { return fixed(path, readers(404), writers(405), writers(405)); };
     const auto review = [](const char *path) { return fixed(path, readers(405), readers(405), readers(400)); };
+    Expectation inFolder = resource("/app/there/files/a", 409, 405, 409); // The application is a single file.
+    inFolder.methods["GET"] = readers(409);
     Expectation policy = resource("/policies/there", 405, 405, 405);
     policy.methods["PUT"] = administrators(200);
     policy.methods["DELETE"] = administrators(204);
@@ -209,6 +211,7 @@ std::map<QByteArray, Expectation> expectations()
         {"/app", resource("/app", 405, 405, 405)},
         {"/app/{name}", resource("/app/there", 200, 405, 204, 200)},
         {"/app/{name}/config", resource("/app/there/config", 200, 405, 405)},
+        {"/app/{name}/files/{path}", inFolder},
         {"/app/{name}/schema", resource("/app/there/schema", 200, 405, 204)},
         {"/app/{name}/check", fixed("/app/there/check", readers(405), readers(405), readers(200))},
         {"/app/{name}/rollout", ofRollout("/app/missing/rollout", 404)},

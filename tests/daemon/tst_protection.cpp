@@ -43,7 +43,7 @@ const std::map<Check, QByteArray> refusals{{Permission, "problem:forbidden"},
 /// A request that changes an application without a policy. In all its texts, {name} is the name of the application.
 struct Change {
     /// A backup becomes the body. The first two have a schema.
-    enum Setup : quint8 { Nothing, RunningRollout, BackupWithIt, BackupWithoutIt, BackupWithoutSchema };
+    enum Setup : quint8 { Nothing, Folder, RunningRollout, BackupWithIt, BackupWithoutIt, BackupWithoutSchema };
 
     QByteArray row; ///< Its method, and its pattern in the route table.
     QByteArray query{};
@@ -71,6 +71,8 @@ const std::vector<Change> changes{
     {"PUT /app/{name}", "", changed},
     {"PUT /app/{name}", "?restore=true", changed, "If-Match: *\r\n"},
     {"PUT /app/{name}/config", "", reference},
+    {"PUT /app/{name}/files/{path}", "", reference, "", Change::Folder},
+    {"DELETE /app/{name}/files/{path}", "", "", "", Change::Folder, Pins},
     {"PATCH /app/{name}", "", "{\"config\": " + reference + '}'},
     {"DELETE /app/{name}", "", "", "", Change::Nothing, ofText},
     {"POST /app/{name}/rollout", "?allow_untested=true", reference},
@@ -205,7 +207,9 @@ RawResponse TestProtection::send(const QByteArray &name, const QByteArray &line,
 
 void TestProtection::create(const QByteArray &name, bool isCovered, Change::Setup setup, const QByteArray &token) const
 {
-    const RawResponse created = send(name, "PUT /app/{name}", applicationBody(name, "1"));
+    const RawResponse created = setup == Change::Folder
+        ? send(name, "PUT /app/{name}/config?format=folder", "{\"{path}\": \"1\", \"other\": \"1\"}")
+        : send(name, "PUT /app/{name}", applicationBody(name, "1"));
     QCOMPARE(created.status, 201);
     QCOMPARE(send(name, "PUT /secrets/{name}", "value").status, 201);
     if (setup == Change::RunningRollout) {
@@ -277,7 +281,9 @@ void TestProtection::obstruct(const QByteArray &name, Check check) const
         return put("/tokens/{name}", "\"allow\": {\"/\": \"write\", \"/tokens\": \"write\"}, \"quota\": 1");
     case Schema: // Only a client that cannot see a candidate gets such a schema past it.
         const QByteArray token = addWriter("blind-" + name, ", \"/app/" + name + "/rollout\": \"none\"");
-        QCOMPARE(send(name, "PUT /app/{name}/schema", "{\"type\": \"integer\"}", token).status, 201);
+        const QByteArray schema = "{\"type\": [\"integer\", \"object\"], \"minProperties\": 2, "
+                                  "\"additionalProperties\": {\"const\": \"1\"}}";
+        QCOMPARE(send(name, "PUT /app/{name}/schema", schema, token).status, 201);
     }
 }
 

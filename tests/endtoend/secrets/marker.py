@@ -192,6 +192,10 @@ class Marker(SecretsTest):
         self.send("PUT", f"{HOST}/health", {"detail": "HTTP status 500"})
         self.send("DELETE", f"{HOST}/health")
         self.send("PUT", f"{SHOP}/acknowledgement", {})
+        self.send("PUT", "/app/web/config?format=folder", {"a.yaml": settings(1)})
+        for method, body in ("PUT", settings(2).encode()), ("GET", b""), ("DELETE", b""):
+            self.send(method, "/app/web/files/b.yaml", body)
+        self.send("DELETE", "/app/web")
         self.send("PUT", f"{HOST}/maintenance", {})
         self.read_all_routes()
         self.send("DELETE", f"{HOST}/maintenance")
@@ -257,7 +261,8 @@ class Marker(SecretsTest):
                 status, body = self.node.request("GET", path.removesuffix("/{}"))
                 endings = [one["etag"].strip('"') for one in json.loads(body) if one["etag"]] if status == 200 else []
             else:
-                endings = {"/v1/{}": CONSUL_PATHS, "/secrets/db/{}": ["latest"]}.get(path, queries.get(path, [""]))
+                endings = {"/v1/{}": CONSUL_PATHS, "/secrets/db/{}": ["latest"], "/app/shop/files/{}": ["a"]}.get(
+                    path, queries.get(path, [""]))
             for ending in endings:
                 self.send("GET", path.removesuffix("{}") + ending, status=None)
 
