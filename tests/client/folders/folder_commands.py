@@ -18,6 +18,7 @@ from support.client.nodes import naming
 from support.client.policies import EMERGENCY
 from support.client.screen import Screen
 from support.client.secret_commands import SecretTest
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, clean_environment
 
@@ -147,6 +148,15 @@ class WholeFolders(FolderTest):
         self.saved()
         self.assertEqual((self.folder / "copy1/tls.key").stat().st_mode & 0o777, 0o600)
         self.assertIn("its original comes back", self.expect(0, "delete", SITE).stderr)
+
+    @needs("long", "nginx")
+    def test_the_folder_of_debians_nginx_is_stored_or_gets_advice_that_works(self):
+        folder = Path("/etc/nginx")
+        if any(not entry.resolve().is_relative_to(folder) for entry in folder.rglob("*")):
+            self.assertIn("cp -rL", self.refusal(2, "put", CONFIG, folder))
+        subprocess.run(["cp", "-rL", folder, self.folder / "nginx"], check=True)
+        self.expect(0, "put", CONFIG, self.folder / "nginx")
+        self.assertEqual(self.saved(), files_in(self.folder / "nginx"))
 
     def test_a_file_and_a_folder_never_replace_each_other(self):
         self.assertIn(f"nesoi put {CONFIG} {self.source}", self.refusal(2, "put", SHOP, self.source))
