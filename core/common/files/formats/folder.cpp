@@ -58,8 +58,7 @@ std::optional<FolderError> checkFolderPath(std::string_view path)
     if (!isUtf8(path) || std::ranges::any_of(toUtf32(path), isControl))
         return FolderError{"The path of a file must be UTF-8 without control characters: rename the file."};
     const auto refuse = [path](std::string_view cause, bool isOverLimit = false) {
-        return FolderError{"The path \"" + abbreviate(path) + "\" " + std::string(cause), std::string(path),
-                           isOverLimit};
+        return FolderError{"The path \"" + abbreviate(path) + "\" " + std::string(cause), isOverLimit};
     };
     if (path.size() > maxPathBytes)
         return refuse("has more than " + std::to_string(maxPathBytes) + " bytes: shorten it.");
@@ -121,16 +120,15 @@ Result<FolderFiles, FolderError> filesOfFolder(const ConfigValue &entries)
         auto file = fileOfEntry(entry);
         if (!file)
             return FolderError{"The application is a folder, so \"" + abbreviate(entry.key)
-                                   + "\" must be a whole file: its text, or an object with a valid `encoding`, "
-                                     "`format` and `text`.",
-                               entry.key};
+                               + "\" must be a whole file: its text, or an object with a valid `encoding`, "
+                                 "`format` and `text`."};
         files.emplace(entry.key, *std::move(file));
     }
     for (const auto &[path, file] : files) {
         if (const auto inner = files.lower_bound(path + '/');
             inner != files.end() && inner->first.starts_with(path + '/'))
-            return FolderError{'"' + abbreviate(path) + "\" cannot be both a file and a subfolder: rename one of them.",
-                               path};
+            return FolderError{'"' + abbreviate(path)
+                               + "\" cannot be both a file and a subfolder: rename one of them."};
     }
     return files;
 }

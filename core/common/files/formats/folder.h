@@ -31,7 +31,6 @@ using FolderFiles = std::map<std::string, ConfigFile, std::less<>>; ///< By thei
 
 struct FolderError {
     std::string detail; ///< Sentences that say what to correct. They quote nothing of a file's content.
-    std::string path{}; ///< Of the entry that is the cause, if there is one
     bool isOverLimit = false; ///< There are too many files, or too many levels.
 };
 
