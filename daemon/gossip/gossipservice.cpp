@@ -38,6 +38,8 @@ GossipService::~GossipService()
 void GossipService::start()
 {
     m_thread.start();
+    QMetaObject::invokeMethod(
+        m_loop.get(), [] {}, Qt::BlockingQueuedConnection);
 }
 
 void GossipService::handOver()

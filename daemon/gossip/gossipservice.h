@@ -49,7 +49,7 @@ public:
                   ClusterClock &clock);
     ~GossipService() override;
 
-    void start();
+    void start(); ///< Returns after the first tick. By then, the view of a lone node says that it leads.
     /// Waits until another member has all writes of this node, at most a few seconds. Then emits handedOver().
     void handOver();
     /// Tells the other members that this node leaves. A leader still answers their calls for a moment. Then emits

@@ -158,6 +158,8 @@ HookService::~HookService()
 void HookService::start()
 {
     m_thread.start();
+    QMetaObject::invokeMethod(
+        d.get(), [] {}, Qt::BlockingQueuedConnection);
 }
 
 void HookService::stop()

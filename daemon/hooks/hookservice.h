@@ -102,6 +102,7 @@ public:
     explicit HookService(HookSetup setup);
     ~HookService() override;
 
+    /// Returns after the first tick. A lone node leads by then, so it knows each change that it accepts.
     void start();
     void stop(); ///< No delivery begins afterwards. Another leader sends the rest, or this node after its next start.
 

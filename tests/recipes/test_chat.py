@@ -9,7 +9,7 @@ import subprocess
 
 from support.needs import needs
 from support.patience import eventually
-from support.processes import Node, clean_environment, free_port
+from support.processes import Node, clean_environment
 from support.recipes import RecipeTest, recipe
 
 from .chatserver import HIDDEN, SERVICES, ChatServer
@@ -26,8 +26,7 @@ class Chat(RecipeTest):
     def tearDown(self):
         self.assertEqual(self.server.invalid, [])
 
-    def start_leader(self, has_key: bool = False) -> Node:
-        """Returns a node that sends notifications already. It would not know the individual changes before that."""
+    def start_lone_node(self, has_key: bool = False) -> Node:
         key = self.folder / "key"
         if has_key:
             subprocess.run([self.nesoid, "--new-cluster-key", key], check=True, capture_output=True)
@@ -35,10 +34,6 @@ class Chat(RecipeTest):
         if has_key:
             node.token = subprocess.check_output([self.nesoid, "--cluster-key-file", key, "--admin-token"],
                                                  text=True).strip()
-        hook = "/app/first/web-hooks/first"
-        node.put(hook, {"endpoint": f"http://127.0.0.1:{free_port()}/"})
-        node.put("/app/first", {"config": {}})
-        eventually("the node has tried a delivery", lambda: node.get(hook).get("last_delivery"))
         return node
 
     def register(self, node: Node, subject: str, services=SERVICES) -> None:
@@ -72,7 +67,7 @@ class Chat(RecipeTest):
         eventually("it is taken back", lambda: node.get(f"{SHOP}/rollout")["state"] == "taken-back")
 
     def test_a_message_names_the_changed_files_of_a_folder(self):
-        node = self.start_leader()
+        node = self.start_lone_node()
         folder = {"config_file": {"nesoi_folder": 1}}
         node.put(SHOP, folder | {"config": {"a.conf": "a\n", "db.yaml": "password: one", "gone.conf": ""}})
         self.register(node, SHOP, ["slack"])
@@ -101,7 +96,7 @@ class Chat(RecipeTest):
         self.assertLess(len(self.server.messages["slack"]), 30)
 
     def test_changes_and_rollouts_are_told_without_values(self):
-        node = self.start_leader()
+        node = self.start_lone_node()
         node.put(SHOP, {"config": {"pool": {"max": 1234}}})
         self.register(node, SHOP)
         self.write(node, "set", SHOP, "pool.max=4321", "password.inner=hunter2", "--reason", "larger pool")
@@ -115,7 +110,7 @@ class Chat(RecipeTest):
         self.assertNotRegex(str(self.server.messages), "1234|4321|7654|hunter2|inner|not known")
 
     def test_lines_of_a_value_are_not_taken_for_keys(self):
-        node = self.start_leader()
+        node = self.start_lone_node()
         files = {"properties": ("key=-----BEGIN-----\nMIIhunter\n-----END hunter-----", "a=2\nhunter==",
                                 "myPasswordhunter"),
                  "ini": ("[a]\nhunter",), "yaml": ("{a: one,hunter}",)}
@@ -130,7 +125,7 @@ class Chat(RecipeTest):
         self.assertNotIn("hunter", self.text())
 
     def test_nothing_is_told_twice(self):
-        node = self.start_leader()
+        node = self.start_lone_node()
         node.put(SHOP, {"config": {}})
         hook = {"name": "slack", "endpoint": self.server.endpoint("slack")}
         self.write(node, "put", HOOK, text=json.dumps(hook).replace("+", r"\u002B"))  # As .NET writes it
@@ -146,7 +141,7 @@ class Chat(RecipeTest):
                          [f"127.0.0.1 changed /app/shop: {key}." for key in ("first", "last")])
 
     def test_a_long_message_still_says_that_the_changes_are_not_known(self):
-        node = self.start_leader()
+        node = self.start_lone_node()
         self.server.refusal = 500
         self.register(node, "/srv/shop", ["slack"])
         hosts = {f"/srv/shop/web{number}/maintenance": {"reason": f"disk {number} " * 20} for number in range(30)}
@@ -157,7 +152,7 @@ class Chat(RecipeTest):
         self.await_text("/srv/shop has changed, but the individual changes are not known.")
 
     def test_a_host_returns_with_a_reason(self):
-        node = self.start_leader()
+        node = self.start_lone_node()
         self.register(node, "/srv/shop", ["slack"])
         node.put("/srv/shop/a", {"endpoints": {}, "ttl": 0.1})
         self.await_text("Expired: a of /srv/shop.")
@@ -165,7 +160,7 @@ class Chat(RecipeTest):
         self.await_text("Alive again: a of /srv/shop. Reason: repaired")
 
     def test_the_lines_about_a_host_keep_their_order(self):
-        node = self.start_leader()
+        node = self.start_lone_node()
         host = {"endpoints": {"http": "http://10.0.0.7/"}, "ttl": 3600}
         node.put("/srv/shop/a", host)
         self.register(node, "/srv/shop", ["slack"])
@@ -177,7 +172,7 @@ class Chat(RecipeTest):
         self.assertEqual(re.findall(r"127.0.0.1 (\w+)", self.text()), ["took", "put", "took", "deleted"])
 
     def test_text_of_users_mentions_and_links_nothing(self):
-        node = self.start_leader()
+        node = self.start_lone_node()
         subject = "/app/trap.example"
         node.put(subject, {"config": {}})
         self.register(node, subject)
@@ -205,7 +200,7 @@ class Chat(RecipeTest):
         self.await_text("Rolled back: the rollout of /app/shop")
 
     def test_proposals_are_told_once(self):
-        node = self.start_leader(has_key=True)
+        node = self.start_lone_node(has_key=True)
         node.put(SHOP, {"config": {"pool": 1234}})
         node.put("/srv/shop/web1", {"endpoints": {}, "nesoi_rollout": 1, "using": {SHOP: node.get(SHOP)["updated_at"]}})
         self.register(node, SHOP)
@@ -231,7 +226,7 @@ class Chat(RecipeTest):
         self.assertNotRegex(self.text(), "1234|4321|7654|not known")
 
     def test_an_untested_change_names_its_approver_like_the_history(self):
-        node = self.start_leader(has_key=True)
+        node = self.start_lone_node(has_key=True)
         node.put(SHOP, {"config": {"pool": 1}})
         node.put("/policies/prod", {"covers": SHOP, "approvals": 1})
         self.register(node, SHOP, ["slack"])
@@ -242,7 +237,7 @@ class Chat(RecipeTest):
         eventually("the end is logged", lambda: "The proposal for /app/shop has ended (stored)" in node.log())
 
     def test_a_revert_is_told_with_its_cause(self):
-        node = self.start_leader(has_key=True)
+        node = self.start_lone_node(has_key=True)
         good, bad = (node.put(SHOP, {"config": {"pool": pool}})["updated_at"] for pool in (1, 0))
         node.put("/policies/prod", {"covers": SHOP, "auto_revert": True})
         self.register(node, SHOP, ["slack"])
@@ -253,7 +248,7 @@ class Chat(RecipeTest):
                         "Hosts: /srv/shop/web1.")
 
     def test_an_urgent_rollout_is_told_when_it_starts(self):
-        node = self.start_leader(has_key=True)
+        node = self.start_lone_node(has_key=True)
         version = node.put(SHOP, {"config": {"pool": 1}})["updated_at"]
         node.put("/srv/shop/web1", {"endpoints": {}, "nesoi_rollout": 1, "using": {SHOP: version}})
         node.put("/policies/prod", {"covers": SHOP, "approvals": 1})
@@ -263,7 +258,7 @@ class Chat(RecipeTest):
         self.assertIn("Emergency: admin ", self.text())
 
     def test_an_emergency_is_told_even_if_it_changes_nothing(self):
-        node = self.start_leader()
+        node = self.start_lone_node()
         node.put(SHOP, {"config": {}})
         node.put("/policies/prod", {"covers": SHOP})
         self.register(node, SHOP)
