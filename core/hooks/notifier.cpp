@@ -234,7 +234,10 @@ void Notifier::hookChanged(const Change &change, MonotonicMs now)
             m_hooksOfRefreshes.insert(path.text());
         if (isLive(change.before) && isSentElsewhere(parseHook(change.before->body()), parsed.registration))
             m_queue.remove(path); // Failures of the previous receiver do not count.
-        notifyIfDue(parsed, now);
+        // A chat that is new and was registered here has missed nothing. The Store may already have later changes, but
+        // their commits follow, so they must not be reported as unknown.
+        if (!parsed.registration.chat || isLive(change.before) || hook.author != m_author)
+            notifyIfDue(parsed, now);
     }
 }
 

@@ -846,6 +846,20 @@ private Q_SLOTS:
         QCOMPARE(node.deliver(), 0);
     }
 
+    void aNewChatKnowsTheChangesThatFollowAtOnce()
+    {
+        TestNode node(ann);
+        node.notifier.becomeLeader(node.now);
+        TestNode writer(ann); // It is ahead: both records are in the Store before the first commit is processed.
+        const RecordPointer chat = writer.registerHook(appHook, 0, "  \"endpoint\": \"slack+http://receiver:80/a\",\n");
+        const std::vector<Change> changes{node.store.apply(chat), node.store.apply(writer.write(app))};
+        for (const Change &change : changes)
+            node.notifier.committed({.changes = {change}}, node.now);
+        const std::vector<ChatNote> notes = node.due().at(0).summary.chat.notes;
+        QCOMPARE(notes.size(), size_t(1));
+        QCOMPARE(notes.front().kind, ChatNote::Kind::Created);
+    }
+
     void aChatBlamesNoHostForAMetric()
     {
         for (const auto &[cause, words] : {std::pair("metric", "above its limit"), {"no-data", "no value"}}) {
