@@ -77,6 +77,12 @@ qint64 MemoryCost::parsingOf(QByteArrayView body)
     return parsingCostOfJson(body.size(), std::ranges::count(body, '\n') + inFiles);
 }
 
+qint64 MemoryCost::editingOf(QByteArrayView body)
+{
+    const qint64 parses = body.contains(R"("format": "toml")") ? 9 : body.contains("nesoi_file") ? 7 : 4;
+    return parses * parsingOf(body);
+}
+
 MemoryCost MemoryCost::of(ResourceKind kind, QByteArrayView path, QByteArrayView body)
 {
     return {.lasting = costOfBlock(path, body) + (body.isEmpty() ? 0 : costOfIndexes(kind, body)),

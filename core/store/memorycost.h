@@ -21,6 +21,9 @@ struct MemoryCost {
     [[nodiscard]] static MemoryCost of(ResourceKind kind, QByteArrayView path, QByteArrayView body);
     [[nodiscard]] static MemoryCost of(const Record &record);
     [[nodiscard]] static qint64 parsingOf(QByteArrayView body);
+    /// Returns what it takes to write values into a resource: its document, and its file with the outline before and
+    /// after the change.
+    [[nodiscard]] static qint64 editingOf(QByteArrayView body);
 };
 
 /// The MemoryCost of all records in a Store, which locks it.

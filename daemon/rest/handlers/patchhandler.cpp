@@ -29,11 +29,9 @@ QByteArray bareContentType(const Request &request)
 /// It reserves by itself, because the Writer calls it again if the resource has changed meanwhile.
 Result<Document, Problem> patchWithinMemory(const Record &base, QByteArrayView patch, const DocumentLimits &limits)
 {
-    // It has the document, and the file with its outline before and after the change. TOML's parser needs most.
-    const qint64 parses = base.body().contains(R"("format": "toml")") ? 8 : 4;
     std::optional<Result<Document, Problem>> document;
     const auto apply = [&] { document.emplace(patchDocument(base.path(), base.body(), patch, limits)); };
-    if (auto problem = limits.memory->runWith(parses * MemoryCost::parsingOf(base.body()), apply))
+    if (auto problem = limits.memory->runWith(MemoryCost::editingOf(base.body()), apply))
         return *std::move(problem);
     return *std::move(document);
 }

@@ -79,9 +79,7 @@ bool hasSecrets(const NodeContext &node)
 
 qint64 memoryToTrySecrets(QByteArrayView application)
 {
-    constexpr qint64 parses = 4; // The document, and the file with its outline before and after the change
-    return mayHaveFileMark(application) && mentionsSecrets(application) ? parses * MemoryCost::parsingOf(application)
-                                                                        : 0;
+    return mayHaveFileMark(application) && mentionsSecrets(application) ? MemoryCost::editingOf(application) : 0;
 }
 
 Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values)

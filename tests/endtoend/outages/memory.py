@@ -13,7 +13,7 @@ import subprocess
 from collections.abc import Callable
 from pathlib import Path
 
-from support.limitednodes import DATA_LIMIT, MIB, LimitedNodeTest
+from support.limitednodes import DATA_LIMIT, MIB, LimitedNodeTest, memory_of
 from support.needs import needs
 from support.patience import eventually
 from support.processes import Node, free_port
@@ -142,6 +142,23 @@ class ResourceLimits(MemoryTest):
         self.assertIn("this many values", refusal.json()["detail"])
         for status, digit in (201, "0"), (200, "1"), (200, "2"):
             self.send(status, node, "PUT", "/app/shop/config?format=json", "[" + f"{digit}," * 250_000 + "0]")
+
+    def test_a_patch_is_refused_if_it_needs_more_than_is_left(self) -> None:
+        stacks = 64 * MIB  # The node keeps this for its threads.
+        patch = "PATCH", "/app/shop", '{"config": {"new": "1"}}'
+        for file_format, line in ("properties", "{}=\n"), ("ini", "[{}]\n"), ("yaml", "k{}:\n"), ("toml", "{}=0\n"):
+            node = self.start_limited(DATA_LIMIT)
+            self.send(201, node, "PUT", f"/app/shop/config?format={file_format}",
+                      "".join(map(line.format, range(33_000))))
+            node.kill()
+            node.start(wrapper=DATA_LIMIT)
+            used, addresses = memory_of(node, "RssAnon"), memory_of(node, "VmSize")
+            self.send(200, node, *patch)
+            needed = memory_of(node, "VmPeak") - addresses
+            node.kill()
+            node.start(wrapper=["prlimit", f"--data={stacks + used + needed * 9 // 10}:"])
+            self.assertEqual(self.send(503, node, *patch).json()["subtype"], "memory")
+            node.kill()
 
     def test_many_hosts(self) -> None:
         self.check_limit(DATA_LIMIT, hosts)

@@ -18,8 +18,9 @@ namespace
 
 constexpr std::int64_t copiesOfText = 3;
 constexpr std::int64_t bytesPerJsonValue = 170;
-constexpr std::int64_t bytesPerFileValue = 330;
-constexpr std::int64_t bytesPerTomlValue = 500;
+// These two include the addresses that a growing vector has not filled yet, because `ulimit -d` counts them.
+constexpr std::int64_t bytesPerFileValue = 600;
+constexpr std::int64_t bytesPerTomlValue = 1000;
 
 std::int64_t countAnyOf(std::string_view text, std::string_view characters)
 {
@@ -78,7 +79,7 @@ std::int64_t parsingCostOfFile(ConfigFormat format, std::string_view text, const
     if (format == ConfigFormat::Json || format == ConfigFormat::Folder)
         return parsingCostOfJson(std::ssize(text), countAnyOf(text, ",[{"));
     if (hasOnlyStringValues(format))
-        return ofText + bytesPerFileValue * countAnyOf(text, "\n\r");
+        return ofText + bytesPerFileValue * countAnyOf(text, format == ConfigFormat::Ini ? "\n\r[" : "\n\r");
     if (format == ConfigFormat::Toml)
         return ofText + bytesPerTomlValue * countAnyOf(text, "=,[.");
     const bool mayHaveAliases = text.find('&') != std::string_view::npos && text.find('*') != std::string_view::npos;
