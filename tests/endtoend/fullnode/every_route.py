@@ -43,7 +43,9 @@ class EveryRoute(LimitedNodeTest):
         command = ["prometheus", "--config.file=/dev/null", "--storage.tsdb.path=data",
                    f"--web.listen-address={address}"]
         self.addCleanup(self.enterContext(subprocess.Popen(command, cwd=self.folder, stderr=subprocess.DEVNULL)).kill)
-        self.node = self.start_limited(DATA_LIMIT, "--prometheus-url", f"http://{address}", "--dns-port", self.dns_port)
+        # The leader deletes the reports of missing hosts. They must not push other versions out of the history.
+        self.node = self.start_limited(DATA_LIMIT, "--prometheus-url", f"http://{address}", "--dns-port", self.dns_port,
+                                       "--history-size", "1G")
 
     def perform(self, request: Request, node: Node | None = None) -> tuple[int, bytes]:
         """Returns the status and the first part of the body. It reads the rest, except for a stream of events."""
