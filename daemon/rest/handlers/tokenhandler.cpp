@@ -3,6 +3,7 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "http/workingmemory.h"
 #include "resource/token.h"
 #include "rest/handlers/handlers.h"
 #include "rest/jsontext.h"
@@ -133,6 +134,15 @@ std::map<QByteArray, Leftovers, std::less<>> findLeftovers(const Store &store)
     return all;
 }
 
+/// Returns what findLeftovers() and the printing of its result need.
+qint64 memoryOfLeftovers(const Store::Size &size)
+{
+    constexpr qint64 copies = 4; // The store's list, one that grows by doubling, and the one that is printed
+    const qint64 listed = size.of(ResourceKind::Maintenance) + size.of(ResourceKind::Hook)
+        + size.of(ResourceKind::Rollout) + size.of(ResourceKind::Proposal);
+    return (copies * listed + size.of(ResourceKind::Host)) * qint64(sizeof(RecordPointer));
+}
+
 LazyJson describeLeftovers(Leftovers left)
 {
     std::vector<LazyJson> members{LazyJson::member("hosts", {QByteArray::number(left.hosts)})};
@@ -215,6 +225,9 @@ std::optional<Response> postRotation(const ApiCall &call)
 std::optional<Response> getLeftovers(const ApiCall &call)
 {
     const auto wanted = call.target.value("token");
+    const auto reservation = std::make_shared<MemoryReservation>(call.node.memory);
+    if (const auto problem = reservation->growTo(memoryOfLeftovers(call.node.store.size())))
+        return Response::refusal(*problem);
     auto all = findLeftovers(call.node.store);
     if (const auto path = ResourcePath::tokens().member(wanted.value_or(QByteArray()))) {
         ProtectionChanges deletion;
@@ -227,7 +240,9 @@ std::optional<Response> getLeftovers(const ApiCall &call)
         if (wanted ? name == *wanted : hasTokenEnded(call.node, name))
             listed.emplace_back(name, std::move(left));
     }
-    const auto describe = [](const auto &one) { return LazyJson::member(one.first, describeLeftovers(one.second)); };
+    // The reservation lasts until the response is sent.
+    const auto describe
+        = [reservation](const auto &one) { return LazyJson::member(one.first, describeLeftovers(one.second)); };
     return Response{.source = sourceOf(LazyJson::object(LazyJson::each(std::move(listed), describe)))};
 }
 
