@@ -3,6 +3,7 @@
 
 """The cluster follows its instances back, or lets them try a refused version again."""
 
+from support.client.deliveredfolders import tree
 from support.needs import needs
 from support.patience import eventually
 from support.policies import EMERGENCY, PROPOSAL, PolicyTest
@@ -103,6 +104,29 @@ class Reverts(PolicyTest):
         self.assertIn("already been reverted", undo.stderr)
         self.nesoi_as("dev", "acknowledge", "/app/shop")
         self.assertEqual(self.node.get("/status?path=/app")["entries"], [])
+
+    def test_all_files_of_a_folder_are_reverted(self):
+        def await_good_files() -> None:
+            stored = self.node.get(path)
+            self.assertEqual((stored["config"], stored["config_file"]), (good, {"nesoi_folder": 1}))
+            for host in HOSTS:
+                self.await_record(f"/srv/files/{host}", using={path: stored["updated_at"]})
+                self.assertEqual(tree(self.folder / host), good)
+
+        path, good = "/app/shop_files", {"a.conf": "1", "old/b.conf": "1"}
+        self.add_token("web", {"/app": "read", "/srv": "write"})
+        self.ask("admin", 201, "PUT", f"{path}/config?format=folder", good, EMERGENCY)
+        self.protect(auto_revert=True)
+        for host in HOSTS:
+            self.start_client(
+                self.node, "run", "--app", f"shop_files={self.folder / host}/", "--srv", f"files/{host}",
+                "--drain", 0, "--on-change", "restart", "--fallback", "1h",
+                "--", "sh", "-c", 'test ! -e "$0/crash" && exec sleep 600', self.folder / host,
+                environment={"NESOI_TOKEN": self.secrets["web"], "XDG_CACHE_HOME": str(self.folder / f"{host}.cache")})
+        await_good_files()
+        self.ask("admin", 200, "PUT", f"{path}/config?format=folder", {"a.conf": "2", "crash": ""}, EMERGENCY)
+        self.await_reverted("shop_files")
+        await_good_files()
 
     def test_a_crash_after_an_undo_does_not_bring_the_undone_version_back(self):
         instances = self.start_fleet()
