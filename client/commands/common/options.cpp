@@ -49,7 +49,9 @@ std::optional<Error> checkResourcePath(std::string &path)
     if (plain.starts_with("/secrets") || plain.starts_with("/secret-values"))
         return Error{"Secrets have their own commands: nesoi secret put, get, list, rotate and destroy. `nesoi help "
                      "secret` explains them."};
-    if (const std::optional<FolderFilePath> file = FolderFilePath::parse(path)) {
+    if (const std::optional<FolderFilePath> file = FolderFilePath::parse(path.substr(0, path.find('?')))) {
+        if (path.find('?') != std::string::npos) // The node would take the part before it for the name.
+            return Error{"The path of a file takes no parameters. Write %3F for a ? in its name."};
         if (const std::optional<FolderError> problem = checkFolderPath(file->name))
             return Error{problem->detail};
         path = file->text();
