@@ -74,12 +74,6 @@ void writeAttribute(const std::string &file, const char *attribute, const std::s
         std::ignore = attributeEntry(file, attribute).write(value);
 }
 
-std::filesystem::path absolutePathOf(const std::string &file)
-{
-    std::error_code error;
-    return std::filesystem::absolute(file, error);
-}
-
 std::string resolvedPathOf(const std::string &file)
 {
     std::error_code error;
@@ -118,6 +112,12 @@ std::uint64_t stableHashOf(std::string_view bytes)
     for (const char c : bytes)
         hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
     return hash;
+}
+
+std::filesystem::path absolutePathOf(const std::string &file)
+{
+    std::error_code error;
+    return std::filesystem::absolute(file, error);
 }
 
 CacheEntry::CacheEntry(const std::string &name, std::vector<std::string> keys)

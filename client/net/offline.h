@@ -21,6 +21,9 @@ constexpr std::size_t maxOfflineBytes = std::size_t{1} << 30; ///< The largest -
 /// Returns FNV-1a, which stays the same after an upgrade, unlike std::hash.
 std::uint64_t stableHashOf(std::string_view bytes);
 
+/// Resolves no links. Returns an empty path if the working directory is gone.
+std::filesystem::path absolutePathOf(const std::string &file);
+
 /// A file in a cache folder that only this user can open.
 class CacheEntry
 {

@@ -3,7 +3,6 @@
 
 #include "run/files/folderwriter.h"
 #include "base/output.h"
-#include "net/offline.h"
 #include "run/files/writetarget.h"
 
 #include <fcntl.h>
@@ -51,12 +50,13 @@ std::string textOfNote(const std::filesystem::path &note)
 
 } // namespace
 
-FolderWriter::FolderWriter(const RunOptions::Application &application, const RunOptions &options, Departed departed)
+FolderWriter::FolderWriter(const RunOptions::Application &application, const RunOptions &options, Memory memory)
     : m_options(options)
-    , m_departed(std::move(departed))
+    , m_memory(std::move(memory))
     , m_name(application.name)
     , m_root(withoutEndSlash(resolvedTargetOf(application.file)))
     , m_store(m_root.at(storeName))
+    , m_checksumEntry("written", {absolutePathOf(withoutEndSlash(application.file)), m_name}) // A link may be switched.
 {
     for (const RunOptions::Application &other : options.applications)
         m_reserved[resolvedTargetOf(other.file)] = "--app " + other.name;
@@ -68,6 +68,7 @@ FolderWriter::FolderWriter(const RunOptions::Application &application, const Run
         m_isUsable = fail(target.error().text);
     else if (m_store.exists())
         load();
+    preferMemory();
 }
 
 void FolderWriter::load()
@@ -96,9 +97,41 @@ void FolderWriter::load()
     }
 }
 
+/// Keeps the version that the instance knows, unless another instance has written the one in the private subfolder.
+void FolderWriter::preferMemory()
+{
+    m_isStoreReplaced = !m_memory.written.files.empty() && m_memory.written.files != written().files
+        && m_checksumEntry.read() != std::to_string(stableHashOf(m_bytes));
+    if (m_isStoreReplaced)
+        m_versions.insert(m_versions.begin(), m_memory.written);
+}
+
+/// Notes again which files the application has created, so that they do not pass for originals.
+void FolderWriter::restoreNotes()
+{
+    for (const auto &[path, hadOriginal] : m_memory.notes) {
+        const FolderEntry entry = m_root.at(path);
+        const FolderEntry note = storeEntry(path, ".note");
+        if (note.exists() || !entry.exists() || isEdited(path))
+            continue;
+        if (hadOriginal && m_bytes.empty())
+            log("Warning: The original of " + entry.path().string() + " was lost with " + storeName
+                + ", so its present content takes that place.");
+        else if (!hadOriginal && note.makeLink(startOfNote(m_name, false) + path))
+            m_notes[path] = false;
+    }
+}
+
+FolderWriter::Memory FolderWriter::memory() const
+{
+    return {written(), m_isStoreReplaced ? m_memory.notes : m_notes, m_memory.departed};
+}
+
 std::optional<FolderContent> FolderWriter::read() const
 {
     FolderContent content{written().files, written().secrets};
+    if (m_isStoreReplaced)
+        content.edits[storeName] = std::nullopt;
     std::size_t spareBytes = maxForeignBytes;
     bool hasAny = false;
     for (const auto &[path, file] : content.files) {
@@ -117,7 +150,8 @@ bool FolderWriter::has(const FolderContent &content) const
 {
     const auto stays = [&content](const auto &file) { return content.files.contains(file.first); };
     const auto isThere = [this](const auto &file) { return hasBytes(m_root.at(file.first), file.second.bytes()); };
-    return !m_isMixed && std::ranges::all_of(written().files, stays) && std::ranges::all_of(content.files, isThere);
+    return !m_isMixed && !m_isStoreReplaced && std::ranges::all_of(written().files, stays)
+        && std::ranges::all_of(content.files, isThere);
 }
 
 bool FolderWriter::check(const FolderContent &next)
@@ -181,7 +215,12 @@ bool FolderWriter::takeOver(const std::string &path)
 
 bool FolderWriter::create()
 {
-    return m_isUsable && (m_root.exists() || m_root.makeFolder() || fail(m_root));
+    constexpr int maxAttempts = 20; // Other instances may be creating it, too.
+    for (int attempt = 1; m_isUsable && !m_root.exists() && !m_root.makeFolder(); ++attempt) {
+        if (attempt == maxAttempts)
+            return fail(m_root);
+    }
+    return m_isUsable;
 }
 
 bool FolderWriter::write(const std::string &bytes, Overwrite overwrite)
@@ -198,9 +237,12 @@ bool FolderWriter::write(const std::string &bytes, Overwrite overwrite)
         if (!m_store.makePrivateFolder() && errno != EEXIST)
             return fail(m_store);
         load();
+        preferMemory();
     }
     if (!check(*next))
         return false;
+    if (m_isStoreReplaced)
+        restoreNotes();
     fchmod(*m_lock, 0700); // A chmod -R may have reached it.
     const FilePermissions own{geteuid(), getegid(), 0600};
     const FolderEntry record = m_store.at(m_name + ".files");
@@ -218,7 +260,10 @@ bool FolderWriter::write(const std::string &bytes, Overwrite overwrite)
         return false;
     }
     m_isMixed = !intent.remove();
+    m_isStoreReplaced = false;
     m_versions = {*next};
+    if (!m_checksumEntry.write(std::to_string(stableHashOf(bytes))))
+        m_checksumEntry.remove();
     return true;
 }
 
@@ -260,7 +305,7 @@ bool FolderWriter::vacate(const std::string &path, const FolderContent &next, st
     if (entry.isFolder() ? next.hasSubfolder(path) : next.files.contains(path))
         return true;
     if (const std::optional<FilePermissions> permissions = FilePermissions::of(entry.path()))
-        m_departed[{path, written().isPrivate(path)}] = *permissions;
+        m_memory.departed[{path, written().isPrivate(path)}] = *permissions;
     const FolderEntry original = storeEntry(path, ".original");
     if (!original.exists()) {
         const bool isCreated = !m_notes.at(path); // Otherwise the original has not left yet, or is back already.
@@ -336,9 +381,9 @@ bool FolderWriter::deliver(const std::string &path, const FolderContent &next, O
         return true;
     const FilePermissions first
         = FilePermissions::of(storeEntry(path, ".original").path()).value_or(entry.inheritedPermissions());
-    const auto last = m_departed.find({path, hasSecret});
+    const auto last = m_memory.departed.find({path, hasSecret});
     FilePermissions permissions
-        = FilePermissions::of(entry.path()).value_or(last != m_departed.end() ? last->second : first);
+        = FilePermissions::of(entry.path()).value_or(last != m_memory.departed.end() ? last->second : first);
     if (losesSecret && (permissions.mode & S_IRGRP) != 0)
         permissions.mode |= first.mode & S_IROTH;
     if (becomesPrivate && geteuid() != 0 && status.st_uid != geteuid())

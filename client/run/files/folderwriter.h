@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/foldercontent.h"
+#include "net/offline.h"
 #include "run/files/folderentry.h"
 #include "run/run.h"
 
@@ -25,11 +26,20 @@ class FolderWriter
 {
 public:
     static constexpr const char *storeName = ".nesoi-folder";
-    /// The permissions of files that have left, by their paths and whether they had a secret. A rollback restores them.
-    using Departed = std::map<std::pair<std::string, bool>, FilePermissions>;
+    /// Whether something was there before, by the paths that are taken over
+    using Notes = std::map<std::string, bool>;
+
+    /// What an instance knows from its earlier accesses. It counts if a backup or a deployment has replaced the private
+    /// subfolder since.
+    struct Memory {
+        FolderContent written;
+        Notes notes;
+        /// The permissions of files that have left, by path and whether they had a secret. A rollback restores them.
+        std::map<std::pair<std::string, bool>, FilePermissions> departed;
+    };
 
     /// Only reads.
-    FolderWriter(const RunOptions::Application &application, const RunOptions &options, Departed departed = {});
+    FolderWriter(const RunOptions::Application &application, const RunOptions &options, Memory memory = {});
 
     /// Returns the last whole version. It has no files before the first write.
     [[nodiscard]] const FolderContent &written() const { return m_versions.front(); }
@@ -50,12 +60,15 @@ public:
     /// Undoes an interrupted write.
     bool repair();
 
-    [[nodiscard]] const Departed &departed() const { return m_departed; }
+    /// Returns what the next access should know.
+    [[nodiscard]] Memory memory() const;
     [[nodiscard]] const std::optional<Error> &problem() const { return m_problem; }
     [[nodiscard]] int error() const { return m_error; } ///< The errno of problem(), or 0
 
 private:
     void load();
+    void preferMemory();
+    void restoreNotes();
     [[nodiscard]] bool checkPath(const std::string &path, bool isSubfolder);
     [[nodiscard]] bool checkOwner(const std::string &path, const ConfigFile &file);
     [[nodiscard]] bool takeOver(const std::string &path);
@@ -72,16 +85,18 @@ private:
     bool fail(std::string text, int error = 0);
 
     const RunOptions &m_options;
-    Departed m_departed;
+    Memory m_memory;
     std::string m_name;
     FolderEntry m_root;
     FolderEntry m_store;
+    CacheEntry m_checksumEntry; ///< Of the version that an instance of this user has written last
     std::shared_ptr<const int> m_lock;
     std::map<std::filesystem::path, std::string> m_reserved; ///< The paths of other options, and their names
     std::string m_bytes; ///< Of the last whole version
     std::vector<FolderContent> m_versions{1}; ///< That version, and then those that may have reached some files
-    std::map<std::string, bool> m_notes; ///< Whether something was there before, by the paths that are taken over
+    Notes m_notes;
     bool m_isMixed = false;
+    bool m_isStoreReplaced = false;
     bool m_isUsable = true;
     std::optional<Error> m_problem;
     int m_error = 0;

@@ -42,16 +42,16 @@ bool WatchedFolder::compare()
 {
     const std::string now = stamp();
     if (now.empty() || now != m_stamp || m_isMixed) {
-        FolderWriter writer(m_application, m_options);
+        FolderWriter writer(m_application, m_options, m_memory);
         if (writer.isMixed() && writer.repair())
             log("The files in " + m_application.file + " are of one version again after an interrupted write.");
-        if (writer.written().files != m_written && !writer.written().files.empty()) // By another instance
+        if (writer.written().files != m_memory.written.files && !writer.written().files.empty()) // By another instance
             m_expected = writer.written().print();
         const std::optional<FolderContent> found = writer.read();
         const Content before = std::exchange(m_found, found ? Content(found->print()) : std::nullopt);
         const bool hadEdit = std::exchange(m_hasEdit, found ? !found->edits.empty() : m_expected.has_value());
         if (m_hasEdit && (!hadEdit || m_found != before) && !writer.isMixed())
-            log("Warning: In " + m_application.file + ", " + (found ? found->edits.begin()->first : "each file")
+            log("Warning: In " + m_application.file + ", " + (found ? found->edits.rbegin()->first : "each file")
                 + " was edited or deleted outside nesoi. It is restored before the next start or reload that nesoi "
                   "causes, and when nesoi is restarted. To keep an edit, store it in Nesoi.");
         noteState(writer);
@@ -71,12 +71,12 @@ std::string WatchedFolder::stamp() const
         return std::abs(std::time(nullptr) - status.st_ctime) > 2;
     };
     const auto addFile = [&add](const auto &file) { return add(file.first); };
-    return add(FolderWriter::storeName) && std::ranges::all_of(m_written, addFile) ? text : std::string();
+    return add(FolderWriter::storeName) && std::ranges::all_of(m_memory.written.files, addFile) ? text : std::string();
 }
 
 WatchedPath::Content WatchedFolder::read() const
 {
-    FolderWriter writer(m_application, m_options);
+    FolderWriter writer(m_application, m_options, m_memory);
     writer.repair();
     const std::optional<FolderContent> content = writer.read();
     return content ? Content(content->print()) : std::nullopt;
@@ -85,7 +85,7 @@ WatchedPath::Content WatchedFolder::read() const
 bool WatchedFolder::has(const std::string &bytes) const
 {
     const std::optional<FolderContent> content = FolderContent::parse(bytes);
-    return content && FolderWriter(m_application, m_options).has(*content);
+    return content && FolderWriter(m_application, m_options, m_memory).has(*content);
 }
 
 std::optional<Error> WatchedFolder::create()
@@ -107,12 +107,11 @@ std::optional<Error> WatchedFolder::write(const Content &content, Overwrite over
 
 std::optional<Error> WatchedFolder::change(const Content &content, Overwrite overwrite)
 {
-    if (m_departed.size() > 2 * maxFolderFiles) // The names of files may change with each version.
-        m_departed.clear();
-    FolderWriter writer(m_application, m_options, std::move(m_departed));
+    if (m_memory.departed.size() > 2 * maxFolderFiles) // The names of files may change with each version.
+        m_memory.departed.clear();
+    FolderWriter writer(m_application, m_options, m_memory);
     writer.repair();
     const bool isWritten = writer.write(content.value_or(""), overwrite);
-    m_departed = writer.departed();
     m_error = isWritten ? 0 : writer.error();
     noteState(writer);
     return isWritten ? std::nullopt : writer.problem();
@@ -124,7 +123,7 @@ void WatchedFolder::noteState(const FolderWriter &writer)
         log("Warning: " + m_application.file + " has files of two versions, so the program is neither started nor "
             + "reloaded until they are repaired. " + writer.problem().value_or(Error()).text);
     m_isMixed = writer.isMixed();
-    m_written = writer.written().files;
+    m_memory = writer.memory();
     m_stamp.clear();
 }
 

@@ -50,8 +50,7 @@ private:
     Timer m_timer;
     Content m_expected;
     Content m_found; ///< At the last comparison
-    FolderFiles m_written; ///< FolderWriter::written() at the last access
-    FolderWriter::Departed m_departed;
+    FolderWriter::Memory m_memory;
     std::string m_stamp; ///< While the files have this stamp, m_found is valid.
     bool m_hasEdit = false;
     bool m_isMixed = false;

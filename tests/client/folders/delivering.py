@@ -121,6 +121,50 @@ class Changes(FolderTest):
         self.await_loads(ONE, {"a.conf": "mine", "sites/old.conf": "1"}, ONE)
 
 
+class ReplacedFolders(FolderTest):
+    """A backup or a deployment replaces the folder with its hidden files, while the instance runs."""
+
+    def await_using(self, version: str) -> None:
+        eventually(f"the host uses {version}", lambda: self.host().get("using", {}).get(SHOP) == version)
+
+    def check_older_copy(self, save: str, restore: str) -> None:
+        """A change of another application causes a reload, which must get the stored version."""
+        self.send("PUT", "/app/other/config?format=text", b"1")
+        client = self.start_sidecar("--ttl 3 --app other=other.txt", ONE)
+        self.shell(save)
+        self.await_using(self.store(TWO))
+        self.shell(restore)
+        eventually("the host reports it", lambda: "file-edited" in self.host().get("nesoi_conditions", {}))
+        client.await_output("outside nesoi")
+        self.send("PUT", "/app/other/config?format=text", b"2")
+        self.await_loads(ONE, TWO, TWO)
+        eventually("the report ends", lambda: "file-edited" not in self.host().get("nesoi_conditions", {}))
+        self.await_using(self.store(ONE))
+        self.await_loads(ONE, TWO, TWO, ONE)
+
+    def test_an_archive_is_unpacked_over_it(self):
+        self.check_older_copy("tar cf old.tar conf", "tar xf old.tar")
+
+    def test_an_older_copy_takes_its_place(self):
+        self.check_older_copy("cp -r conf old", "mv conf new; mv old conf")
+
+    def test_its_link_is_switched_back(self):
+        self.shell("mkdir new; ln -s new conf")
+        self.check_older_copy("cp -a new old", "ln -sfn old conf")
+
+    def test_a_copy_lacks_the_hidden_files(self):
+        self.shell("mkdir conf; printf mine >conf/same.conf")
+        client = self.start_sidecar("--verify-in-place ./verify", ONE)
+        self.shell("mkdir copy; cp -r conf/* copy; mv conf old; mv copy conf")
+        client.await_output(".nesoi-folder was edited or deleted")
+        self.store(BROKEN)
+        client.await_output("same.conf was lost")
+        verified = line(BROKEN | {"same.conf": "same"})  # That file was there before, so it stays.
+        eventually("the refused files have left", lambda: verified in self.noted("verify") and tree(self.conf) == ONE)
+        self.await_using(self.store(TWO))
+        self.await_loads(ONE, TWO)
+
+
 class Ownership(FolderTest):
     def test_a_file_that_leaves_is_removed_only_if_it_was_created_and_is_unchanged(self):
         self.shell("mkdir -p conf/empty; cd conf; printf old >was; chmod 604 was; printf same >same; "
@@ -214,6 +258,14 @@ class Ownership(FolderTest):
         second.process.send_signal(signal.SIGTERM)
         self.assertEqual(second.exit_code(), 0)
         self.assertNotIn("edit", second.output())
+
+    def test_several_instances_create_the_folder_at_once(self):
+        names = [f"app{number}" for number in range(8)]
+        for name in names:
+            self.store({"a.conf": "1"}, name)
+        run = "nesoi run " + " ".join(f"--app {name}={name}/" for name in names) + " -- ./load app7"
+        self.shell(f"for i in $(seq 20); do rm -rf app?; for j in 1 2 3 4; do {run} & done; wait; done")
+        self.assertEqual(self.noted(), ["a.conf:1"] * 80)
 
     def test_the_wrong_kind_of_path_gets_a_message_also_in_a_dry_run(self):
         self.store(ONE)
