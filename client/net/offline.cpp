@@ -106,12 +106,12 @@ ConfigFormat formatOfLocalFile(const std::string &file, std::string_view text)
 
 } // namespace
 
-std::uint64_t stableHashOf(std::string_view bytes)
+std::string stableHashOf(std::string_view bytes)
 {
     std::uint64_t hash = 0xcbf29ce484222325;
     for (const char c : bytes)
         hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
-    return hash;
+    return std::to_string(hash);
 }
 
 std::filesystem::path absolutePathOf(const std::string &file)
@@ -127,7 +127,7 @@ CacheEntry::CacheEntry(const std::string &name, std::vector<std::string> keys)
     std::string lines;
     for (const std::string &key : keys)
         lines += key + '\n';
-    m_path = m_folder / (name + '-' + std::to_string(stableHashOf(lines)));
+    m_path = m_folder / (name + '-' + stableHashOf(lines));
 }
 
 CacheEntry CacheEntry::temporary() const

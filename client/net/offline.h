@@ -5,7 +5,6 @@
 
 #include "base/configuration.h"
 
-#include <cstdint>
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -18,8 +17,8 @@ namespace nesoi::client
 
 constexpr std::size_t maxOfflineBytes = std::size_t{1} << 30; ///< The largest --max-body of a node
 
-/// Returns FNV-1a, which stays the same after an upgrade, unlike std::hash.
-std::uint64_t stableHashOf(std::string_view bytes);
+/// Returns FNV-1a in decimal, which stays the same after an upgrade, unlike std::hash.
+std::string stableHashOf(std::string_view bytes);
 
 /// Resolves no links. Returns an empty path if the working directory is gone.
 std::filesystem::path absolutePathOf(const std::string &file);

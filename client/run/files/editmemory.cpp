@@ -18,11 +18,6 @@ namespace
 
 constexpr std::size_t maxEarlierEdits = 3; ///< A ledger keeps no more versions to fall back to.
 
-std::string checksumOfBase(const std::string &bytes)
-{
-    return std::to_string(stableHashOf(bytes));
-}
-
 } // namespace
 
 EditMemory::EditMemory(std::string path)
@@ -67,7 +62,7 @@ void EditMemory::leaveBase(const std::optional<std::string> &edit, const std::st
         return;
     // If only the hosts of a template change, no fallback follows. The same hosts must not bring an old edit back.
     if (edit && m_base->version != nextVersion)
-        m_earlierEdits.push_back({checksumOfBase(m_base->bytes), m_base->version, *edit});
+        m_earlierEdits.push_back({stableHashOf(m_base->bytes), m_base->version, *edit});
     if (m_earlierEdits.size() > maxEarlierEdits)
         m_earlierEdits.erase(m_earlierEdits.begin());
     m_base.reset();
@@ -76,7 +71,7 @@ void EditMemory::leaveBase(const std::optional<std::string> &edit, const std::st
 
 std::optional<std::string> EditMemory::earlierEditOf(const Configuration &content) const
 {
-    const auto edit = std::ranges::find(m_earlierEdits, checksumOfBase(content.bytes), &Edit::baseChecksum);
+    const auto edit = std::ranges::find(m_earlierEdits, stableHashOf(content.bytes), &Edit::baseChecksum);
     if (edit == m_earlierEdits.end() || (!content.version.empty() && content.version != edit->version))
         return std::nullopt;
     return edit->bytes;
@@ -84,7 +79,7 @@ std::optional<std::string> EditMemory::earlierEditOf(const Configuration &conten
 
 void EditMemory::setBase(Base base)
 {
-    const auto edit = std::ranges::find(m_earlierEdits, checksumOfBase(base.bytes), &Edit::baseChecksum);
+    const auto edit = std::ranges::find(m_earlierEdits, stableHashOf(base.bytes), &Edit::baseChecksum);
     if (edit != m_earlierEdits.end()) {
         if (base.version.empty())
             base.version = edit->version;

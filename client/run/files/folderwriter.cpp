@@ -101,7 +101,7 @@ void FolderWriter::load()
 void FolderWriter::preferMemory()
 {
     m_isStoreReplaced = !m_memory.written.files.empty() && m_memory.written.files != written().files
-        && m_checksumEntry.read() != std::to_string(stableHashOf(m_bytes));
+        && m_checksumEntry.read() != stableHashOf(m_bytes);
     if (m_isStoreReplaced)
         m_versions.insert(m_versions.begin(), m_memory.written);
 }
@@ -262,7 +262,7 @@ bool FolderWriter::write(const std::string &bytes, Overwrite overwrite)
     m_isMixed = !intent.remove();
     m_isStoreReplaced = false;
     m_versions = {*next};
-    if (!m_checksumEntry.write(std::to_string(stableHashOf(bytes))))
+    if (!m_checksumEntry.write(stableHashOf(bytes)))
         m_checksumEntry.remove();
     return true;
 }
@@ -450,7 +450,7 @@ void FolderWriter::keepEdit(const std::string &path) const
 
 FolderEntry FolderWriter::storeEntry(const std::string &path, const char *extension) const
 {
-    return m_store.at(std::to_string(stableHashOf(path)) + extension);
+    return m_store.at(stableHashOf(path) + extension);
 }
 
 bool FolderWriter::fail(const FolderEntry &entry)

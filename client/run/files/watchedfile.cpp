@@ -51,7 +51,7 @@ std::string inodeOf(const InodeStatus &status)
 
 std::string checksumOf(const WatchedFile::Content &content)
 {
-    return content ? std::to_string(stableHashOf(*content)) : "missing";
+    return content ? stableHashOf(*content) : "missing";
 }
 
 void setWrittenMark(const std::string &path, const std::string &mark)
