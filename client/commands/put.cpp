@@ -129,6 +129,16 @@ std::string withJoinedWaves(std::string text)
     return text;
 }
 
+/// folder: the JSON of the entries that have replaced this version.
+void logRemovedFiles(const ConfigValue &replaced, const std::string &folder)
+{
+    const std::vector<std::string> paths = filesThatLeave(replaced, parseJsonOrNull(folder));
+    if (paths.empty())
+        return;
+    log("Removed from the application: " + listOf(paths, maxFolderFiles) + '.');
+    log(originalsNote);
+}
+
 int putFile(CommonOptions &common, const PutOptions &options)
 {
     const std::string &path = options.path;
@@ -186,6 +196,8 @@ int putFile(CommonOptions &common, const PutOptions &options)
         return requester.exitCode();
     }
     logWarning(chosen.warning);
+    if (format == ConfigFormat::Folder)
+        logRemovedFiles(current, *body);
     if (requester.status() == 201)
         affected.logTurns(path, requester.etag());
     else

@@ -549,12 +549,23 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
     setPins(*after, candidate.pins);
     if (!options.printsJson)
         printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(current, *after));
-    const auto leaves = [&after](const ConfigValue &entry) { return after->at("config").find(entry.key) == nullptr; };
-    if (isFolder(current) && std::ranges::any_of(current.at("config").children, leaves))
+    if (!filesThatLeave(current, after->at("config")).empty())
         log(originalsNote);
     if (!hasFileMarker(current.at("config_file")) && !isFolder(current))
         log("Note: a rollout needs a file, so " + path + " will keep its values as a JSON file.");
     return startRollout(nodes, candidate, options);
+}
+
+std::vector<std::string> filesThatLeave(const ConfigValue &current, const ConfigValue &entries)
+{
+    std::vector<std::string> paths;
+    if (!isFolder(current))
+        return paths;
+    for (const ConfigValue &entry : current.at("config").children) {
+        if (entries.find(entry.key) == nullptr)
+            paths.push_back(entry.key);
+    }
+    return paths;
 }
 
 int rollOutFile(Nodes &nodes, const std::string &application, const std::string &file,

@@ -19,6 +19,9 @@ namespace nesoi::client
 inline constexpr const char *originalsNote
     = "Note: on a host where a removed file was there before Nesoi, its original comes back. An edited file stays.";
 
+/// Returns the paths that a stored folder has, but these entries do not. A single file has none.
+[[nodiscard]] std::vector<std::string> filesThatLeave(const ConfigValue &current, const ConfigValue &entries);
+
 /// A new configuration file for an application, or new patches, or both.
 struct Candidate {
     std::string application;

@@ -84,6 +84,15 @@ class WholeFolders(FolderTest):
         self.assertEqual(self.saved(), FILES)
         self.assertIn("has no file to store", self.refusal(2, "put", CONFIG, self.source / "unused"))
 
+    def test_put_names_the_files_that_it_removes_even_if_it_has_skipped_them(self):
+        self.assertNotIn("Removed", self.expect(0, "put", CONFIG, self.source).stderr)
+        self.expect(0, "put", SHOP + "/files/z.bak", text="z")
+        write_files(self.source, {"z.bak": b"z"})
+        (self.source / "main.conf").unlink()
+        log = self.expect(0, "put", CONFIG, self.source).stderr
+        self.assertIn("Removed from the application: main.conf, z.bak.", log)
+        self.assertNotIn("Removed", self.expect(0, "put", CONFIG, self.source).stderr)
+
     def test_links_stay_in_the_folder_or_its_repository(self):
         (self.source / "enabled").symlink_to("sites")
         links = {"outside": self.new, "dangling": "missing", "sites/loop": "..", "self": "self"}
