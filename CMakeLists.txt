@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(nesoi VERSION 0.6.0 DESCRIPTION "Configuration and service discovery server" LANGUAGES CXX)
 
 option(NESOI_GUI "Build nesoi-admin, the desktop console" ON)
@@ -11,7 +11,7 @@ option(NESOI_MIMALLOC "Link nesoid with mimalloc, which makes it faster (never w
 set(NESOI_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize, such as address,undefined or thread")
 set(NESOI_SIMULATOR_FLAGS -O1 CACHE STRING "Further options for core and the simulator in a debug build")
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
@@ -28,6 +28,7 @@ endif()
 
 include(GNUInstallDirs)
 include(CTest)
+include(cmake/NesoiCompiler.cmake)
 include(cmake/NesoiDependencies.cmake)
 include(cmake/NesoiTargets.cmake)
 

@@ -93,8 +93,8 @@ def is_tidy(batch: Batch) -> bool:
     joined.write_text("".join(texts.values()))
 
     folders = sorted({f"-I{file.parent}" for file in batch.files})  # As #include "..." looks there first.
-    # std::stable_sort() of GCC 12 calls a deprecated function. The build finds such calls in our own code.
-    options = [*batch.target.options, "-Wno-shadow", "-Wno-deprecated-declarations", *folders]
+    gcc_folder = Path(run(batch.target.compiler, "-print-libgcc-file-name").stdout.strip()).parent
+    options = [*batch.target.options, "-Wno-shadow", f"--gcc-install-dir={gcc_folder}", *folders]
     if any("#include <dtl/" in text for text in texts.values()):  # A function that we do not call is not valid C++.
         options += ["-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20"]
     result = run("clang-tidy-22", "--quiet", f"--config-file={ROOT / '.clang-tidy'}", joined, "--", *options)

@@ -28,8 +28,9 @@ private Q_SLOTS:
         QTest::addColumn<bool>("isProtected");
         for (const char *faults : {"none", "loss,duplicate,reorder,delay", "partition,oneway,absence",
                                    "crash,restart,blackout,leave,disk", "skew,jump,wrongclock,partition", "all"}) {
-            QTest::newRow(faults) << *faultsFromText(faults) << false;
-            QTest::addRow("%s, protected", faults) << *faultsFromText(faults) << true;
+            const Faults chosen = *faultsFromText(QByteArray(faults));
+            QTest::newRow(faults) << chosen << false;
+            QTest::addRow("%s, protected", faults) << chosen << true;
         }
     }
     void promisesAreKeptThroughFaults()

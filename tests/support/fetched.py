@@ -15,7 +15,7 @@ CACHE = Path(os.environ.get("TEST_CACHE") or os.environ.get("XDG_CACHE_HOME") or
 NPM_PACKAGES = {
     "flagd": "@openfeature/flagd-provider@0.16.1",  # npm also installs the SDK, which is a peer dependency.
     "node-dotenv": "dotenv@18.0.10",
-    "oidc-provider": "oidc-provider@8.4.7",  # Version 9 does not run on the Node.js 18 of Debian 12.
+    "oidc-provider": "oidc-provider@9.17.0",
 }
 # These are only unpacked. Since Debian 13, VictoriaMetrics treats short ranges as its current releases do.
 DEBIAN_PACKAGES = {"glewlwyd": "bookworm", "victoria-metrics": os.environ.get("VICTORIA_METRICS_FROM", "trixie")}

@@ -72,6 +72,13 @@ def _check_networks() -> str | None:
         return str(reason)
 
 
+def _check_nodejs() -> str | None:
+    node = shutil.which("node", path=network.SEARCH_PATH)
+    if node and int(subprocess.check_output([node, "--version"], text=True)[1:].partition(".")[0]) >= 26:
+        return None
+    return "There is no Node.js 26. Install it, or put scripts/toolchain before your command."
+
+
 def _check_kubernetes() -> str | None:
     if all(shutil.which(name, path=fetched.KUBERNETES_PATH) for name in fetched.KUBERNETES):
         return None
@@ -116,7 +123,7 @@ NEEDS = PLAIN_NEEDS | {
     "mariadb": _commands("mariadb-client-core", "my_print_defaults"),
     "new-victoria-metrics": _unpacked("victoria-metrics"),
     "nginx": _commands("nginx-light", "nginx"),
-    "nodejs": _commands("nodejs", "node"),
+    "nodejs": Need("other programs", _check_nodejs, ("node",)),
     "php": _commands("php-cli", "php"),
     "postgresql": _file("postgresql", "lib/postgresql/*/bin/postgres"),
     "prometheus": _commands("prometheus", "prometheus", "promtool"),

@@ -4,6 +4,7 @@
 """The strict build, and the stages of a release."""
 
 import json
+import os
 
 from .trees import TreeTest
 
@@ -17,7 +18,7 @@ class StrictBuild(TreeTest):
             "version": 3, "configurePresets": [{"name": "dev", "generator": "Ninja", "binaryDir": "build/dev"}],
             "buildPresets": [{"name": "dev", "configurePreset": "dev"}]}))
         self.write("CMakeLists.txt", """
-            cmake_minimum_required(VERSION 3.25)
+            cmake_minimum_required(VERSION 4.4)
             project(sample CXX)
             set(CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/cmake/keep-warnings)
             add_library(sample OBJECT sample.cpp)
@@ -30,6 +31,22 @@ class StrictBuild(TreeTest):
         self.assertIn("broken", self.expect(1, "scripts/build", "dev"))
         self.write("sample.cpp", "")
         self.expect(0, "scripts/build", "--strict", "dev")
+
+
+class OldTools(TreeTest):
+    copied = ["cmake/NesoiCompiler.cmake", "scripts/build"]
+
+    def test_an_old_cmake_gets_advice(self):
+        self.write("scripts/packages", "#!/bin/sh")
+        self.write("old/cmake", "#!/bin/sh\necho cmake version 3.31.6")
+        output = self.expect(1, "scripts/build", "dev", PATH=f"{self.root}/old:{os.environ['PATH']}")
+        self.assertIn("CMake 4.4 or later, or put scripts/toolchain", output)
+
+    def test_an_old_compiler_gets_advice(self):
+        self.write("old/g++", "#!/bin/sh\necho 14")
+        output = self.expect(1, "cmake", "-D", "CMAKE_CXX_COMPILER_ID=GNU", "-D", "CMAKE_CXX_COMPILER=old/g++",
+                             "-P", "cmake/NesoiCompiler.cmake")
+        self.assertIn("Nesoi needs GCC 16", output)
 
 
 class ReleaseStages(TreeTest):

@@ -3,6 +3,10 @@
 
 #include "common/files/differences/itemchanges.h"
 
+// In Debian 12, a function that we do not call is not valid C++.
+#ifndef __clang__
+#pragma GCC diagnostic ignored "-Wtemplate-body"
+#endif
 #include <dtl/dtl.hpp>
 
 #include <algorithm>

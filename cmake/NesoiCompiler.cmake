@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Checks the compiler, and lets its programs run on a system that has an older C++ library.
+
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    set(gcc ${CMAKE_CXX_COMPILER})
+else()
+    set(gcc g++) # Clang uses its library.
+endif()
+execute_process(COMMAND ${gcc} -dumpversion OUTPUT_VARIABLE gcc_version OUTPUT_STRIP_TRAILING_WHITESPACE)
+if(NOT gcc_version VERSION_GREATER_EQUAL 16)
+    message(FATAL_ERROR "Nesoi needs GCC 16 or later, but ${gcc} has the version \"${gcc_version}\". Install it, or put "
+        "scripts/toolchain before your command. Then delete ${PROJECT_BINARY_DIR}, which remembers the compiler.")
+endif()
+
+execute_process(COMMAND ${gcc} -print-libgcc-file-name OUTPUT_VARIABLE libgcc OUTPUT_STRIP_TRAILING_WHITESPACE)
+cmake_path(GET libgcc PARENT_PATH gcc_folder)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    add_compile_options(--gcc-install-dir=${gcc_folder})
+    add_link_options(--gcc-install-dir=${gcc_folder})
+endif()
+
+execute_process(COMMAND ${gcc} -print-file-name=libstdc++.so OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE)
+file(REAL_PATH ${library} library)
+if(NOT library MATCHES "^/usr/lib") # It is not the system's own.
+    if(NESOI_SANITIZE) # Sanitizers replace functions of the shared library.
+        cmake_path(GET library PARENT_PATH CMAKE_BUILD_RPATH)
+    else()
+        add_link_options(-static-libstdc++)
+    endif()
+endif()
