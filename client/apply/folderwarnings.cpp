@@ -36,7 +36,7 @@ std::string foldedKey(std::string_view key, std::string_view separators)
     const auto isDigit = [key](std::size_t i) { return i < key.size() && key[i] >= '0' && key[i] <= '9'; };
     std::string folded;
     for (std::size_t i = 0; i < key.size(); ++i) {
-        if (separators.find(key[i]) == std::string_view::npos || (isDigit(i - 1) && isDigit(i + 1)))
+        if (!separators.contains(key[i]) || (isDigit(i - 1) && isDigit(i + 1)))
             folded += key[i] >= 'A' && key[i] <= 'Z' ? static_cast<char>(key[i] - 'A' + 'a') : key[i];
     }
     return folded;

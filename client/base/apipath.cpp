@@ -53,13 +53,12 @@ std::string nameInPath(std::string_view path)
 
 std::string withParameter(const std::string &path, const std::string &parameter)
 {
-    return path + (path.find('?') == std::string::npos ? '?' : '&') + parameter;
+    return path + (path.contains('?') ? '&' : '?') + parameter;
 }
 
 bool hasParameter(std::string_view path, const std::string &name)
 {
-    return path.find('?' + name + '=') != std::string_view::npos
-        || path.find('&' + name + '=') != std::string_view::npos;
+    return path.contains('?' + name + '=') || path.contains('&' + name + '=');
 }
 
 std::optional<std::string> versionName(std::string_view etag)

@@ -143,7 +143,7 @@ std::string withoutQuotedText(std::string cause)
 {
     cause = cause.substr(0, cause.find(", saw"));
     const std::size_t first = cause.find('\'');
-    if (first != std::string::npos && cause.substr(0, first).find("expected") == std::string::npos)
+    if (first != std::string::npos && !cause.substr(0, first).contains("expected"))
         cause.replace(first, cause.rfind('\'') + 1 - first, secretMask);
     return cause;
 }

@@ -35,7 +35,7 @@ SecretPins changedPins(const ConfigValue &before, const ConfigValue &after)
 std::string withPinParameters(std::string path, const SecretPins &pins)
 {
     for (const auto &[name, version] : pins) {
-        const char *start = path.find('?') == std::string::npos ? "?pin=" : "&pin=";
+        const char *start = path.contains('?') ? "&pin=" : "?pin=";
         path.append(start).append(percentEncoded(name)).append(":").append(version);
     }
     return path;

@@ -123,7 +123,7 @@ bool UploadFile::mayBeUsable() const
 bool UploadFile::isExport() const
 {
     const std::string beginning = normalizeUnicode(std::string_view(m_head).substr(0, blockBytes));
-    return !isDataFile() && beginning.find("\"nesoi_export\"") != std::string::npos;
+    return !isDataFile() && beginning.contains("\"nesoi_export\"");
 }
 
 std::optional<std::size_t> UploadFile::read(std::uint64_t offset, std::span<char> buffer) const

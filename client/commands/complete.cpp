@@ -194,8 +194,7 @@ std::vector<std::string> Completer::complete(const std::vector<std::string> &wor
     }
     const Completion completion = option != nullptr ? option->completion : Completion{Completion::Kind::Commands};
     const std::string value = word.substr(kept.size());
-    if (completion.kind == Completion::Kind::Files
-        || (completion.hasFileAfterSign && value.find('=') != std::string::npos))
+    if (completion.kind == Completion::Kind::Files || (completion.hasFileAfterSign && value.contains('=')))
         return {"files"};
     if (completion.kind == Completion::Kind::Folders)
         return {"folders"};

@@ -51,7 +51,7 @@ bool isApplicationOperand(const std::string &operand)
 {
     if (FolderFilePath::parse(operand))
         return !isFileOperand(operand);
-    return operand.find('?') == std::string::npos && !isFolderOperand(operand)
+    return !operand.contains('?') && !isFolderOperand(operand)
         && (namesApplication(resourceOfPath(operand)) || isVersionOperand(operand))
         && (!namesFormat(operand) || !isFileOperand(operand));
 }

@@ -48,7 +48,7 @@ std::optional<Error> checkEdit(EditOptions &options)
     const std::string &path = options.path;
     options.inFolder = FolderFilePath::parse(path);
     if ((!options.inFolder && !matchesPath(path, {"/app/*", "/app/*/config", "/app/*/schema"}))
-        || !isName(nameInPath(path)) || path.find('?') != std::string::npos)
+        || !isName(nameInPath(path)) || path.contains('?'))
         return wrongValue("edit needs an application, such as /app/shop", path);
     options.application = nameInPath(path);
     options.isSchema = isSchemaPath(path);

@@ -30,7 +30,7 @@ Result<std::string, Error> readClientSecret(const std::string &file)
         return Error{"--client-secret-file: " + bytes.error().text};
     std::string secret = normalizeUnicode(*bytes);
     secret.erase(secret.find_last_not_of(" \t\r\n") + 1);
-    if (secret.empty() || secret.find('\n') != std::string::npos)
+    if (secret.empty() || secret.contains('\n'))
         return Error{"--client-secret-file: " + file + " must contain only the secret, on one line."};
     return secret;
 }

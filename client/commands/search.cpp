@@ -59,10 +59,7 @@ private:
     {
         return m_options.isCaseSensitive ? text : toLowerCase(text);
     }
-    [[nodiscard]] bool matches(const std::string &text) const
-    {
-        return folded(text).find(m_wanted) != std::string::npos;
-    }
+    [[nodiscard]] bool matches(const std::string &text) const { return folded(text).contains(m_wanted); }
     [[nodiscard]] bool matchesInside(const ConfigValue &value) const;
     void searchValue(const ConfigValue &value, const std::string &key, const std::string &place);
     void searchLines(const std::string &text, const std::string &masked, const std::string &key,
@@ -138,7 +135,7 @@ void ResourceSearch::searchValue(const ConfigValue &value, const std::string &ke
     if (!isKeyFound && !matchesInside(value))
         return;
     ConfigValue shown = m_options.showsSecrets ? value : m_secrets.masked(value);
-    if (!isKeyFound && !isSecret && value.text.find('\n') != std::string::npos)
+    if (!isKeyFound && !isSecret && value.text.contains('\n'))
         searchLines(value.text, shown.text, key, place.empty() ? "" : place + ", ");
     else
         m_hits.push_back({m_path, key, place, std::move(shown), value.line});
@@ -321,8 +318,7 @@ Command makeSearchCommand(CommonOptions &common)
     command.outputFailure = WrongUsage; // 1 means that nothing was found.
     command.check = [options]() -> std::optional<Error> {
         constexpr std::size_t maxCharacters = 200; // Of GET /search
-        if (options->text.empty() || countCharacters(options->text) > maxCharacters
-            || options->text.find('\n') != std::string::npos)
+        if (options->text.empty() || countCharacters(options->text) > maxCharacters || options->text.contains('\n'))
             return Error{"TEXT must be one line of 1 to 200 characters."};
         return normalizeResourcePath("search", options->path);
     };

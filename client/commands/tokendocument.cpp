@@ -38,8 +38,7 @@ bool isPlaceOfInstance(const std::string &text)
 {
     const std::size_t slash = text.find('/');
     const std::string host = slash == std::string::npos ? "*" : text.substr(slash + 1);
-    return isName(text.substr(0, slash)) && host != "web-hooks"
-        && (isNameOrPrefix(host) || host.find('{') != std::string::npos);
+    return isName(text.substr(0, slash)) && host != "web-hooks" && (isNameOrPrefix(host) || host.contains('{'));
 }
 
 std::optional<Error> checkPresetNames(const TokenPreset &preset, bool readsSecrets)
@@ -97,7 +96,7 @@ Result<ConfigValue, Error> makeAllow(const TokenArguments &arguments)
         return Error{"Give the token permissions, with --preset or --allow."};
     JsonMembers allow;
     for (const auto &[path, permission] : rules) {
-        if (arguments.issuer.empty() && path.find('{') != std::string::npos)
+        if (arguments.issuer.empty() && path.contains('{'))
             return Error{"The rule for " + path + " uses a claim, so the token needs --issuer."};
         allow[path] = jsonString(permission);
     }
@@ -154,7 +153,7 @@ Result<ConfigValue, Error> makeTrust(const TokenArguments &arguments)
         CredentialFile file;
         if (const std::optional<Error> problem = file.open(arguments.issuerCertificates))
             return Error{"--issuer-ca: " + problem->text};
-        if (file.text().find("PRIVATE KEY") != std::string::npos)
+        if (file.text().contains("PRIVATE KEY"))
             return Error{"--issuer-ca: " + arguments.issuerCertificates + " has a private key. Use only certificates."};
         trust["ca"] = jsonString(file.text());
     }
@@ -195,7 +194,7 @@ Result<ConfigValue, Error> makeExpiry(const std::string &text, std::time_t now)
     std::strftime(formatted.data(), formatted.size(), "%Y-%m-%d %H:%M:%S", gmtime_r(&end, &fields));
     if (lifetime.count() > 0)
         return jsonString(formatted.data());
-    const std::string time = text.find(' ') == std::string::npos ? text + " 00:00:00" : text;
+    const std::string time = text.contains(' ') ? text : text + " 00:00:00";
     if (fnmatch("[0-9]*-*-* *:*:*", time.c_str(), 0) != 0 || time <= formatted.data())
         return wrongValue("--expires needs a duration such as 90d, or a future time in UTC as YYYY-MM-DD [HH:MM:SS]",
                           text);

@@ -31,7 +31,7 @@ bool hasSlowDns = false; ///< A look-up of this process has timed out.
 /// error: from libcurl, which has only one code for all these causes.
 const char *adviceOnCertificate(const std::string &error, bool isIssuer)
 {
-    const auto says = [&error](const char *words) { return error.find(words) != std::string::npos; };
+    const auto says = [&error](const char *words) { return error.contains(words); };
     if (says("has expired") || says("not yet valid"))
         return "; renew the certificate or that of its CA, or correct the clock of this machine";
     if (says("subject name"))

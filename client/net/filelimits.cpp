@@ -20,8 +20,7 @@ constexpr ParseLimits defaultFileLimits{.maxDepth = 63, .maxAliasBytes = default
 /// Nodes report ParseLimits as syntax errors, so only the text tells them from other ones.
 bool namesParseLimit(std::string_view cause)
 {
-    return cause.find("may be nested at most") != std::string_view::npos
-        || cause.find("aliases may expand to at most") != std::string_view::npos;
+    return cause.contains("may be nested at most") || cause.contains("aliases may expand to at most");
 }
 
 bool exceedsDefaultLimits(std::string_view bytes, std::optional<ConfigFormat> format)

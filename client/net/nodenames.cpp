@@ -37,7 +37,7 @@ std::vector<std::string> addressesOfName(const std::string &host)
         if (getnameinfo(entry->ai_addr, entry->ai_addrlen, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST) != 0)
             continue;
         const std::string address = entry->ai_family == AF_INET6 ? '[' + std::string(text.data()) + ']' : text.data();
-        const bool hasInterface = address.find('%') != std::string::npos; // CURLOPT_RESOLVE cannot name one.
+        const bool hasInterface = address.contains('%'); // CURLOPT_RESOLVE cannot name one.
         if (!hasInterface && std::ranges::count(addresses, address) == 0 && addresses.size() < maxAddressesOfName)
             addresses.push_back(address);
     }

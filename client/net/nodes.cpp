@@ -245,7 +245,7 @@ void NodeRequest::awaitAddresses()
 bool NodeRequest::isWriteOfCommand() const
 {
     return m_nodes.isCommand && m_request.method != "GET" && !m_request.isRepeatable // Checks are repeatable.
-        && m_request.url.find("dry_run=") == std::string::npos;
+        && !m_request.url.contains("dry_run=");
 }
 
 /// Returns whether another node may get the request after one has responded.

@@ -94,9 +94,9 @@ ConfigFormat formatOfLocalFile(const std::string &file, std::string_view text)
             return format;
     }
     // The remaining formats accept nearly every text, also a damaged one of another format.
-    if (text.find('=') == std::string_view::npos || text.starts_with('{') || parseConfig(ConfigFormat::Json, text))
+    if (!text.contains('=') || text.starts_with('{') || parseConfig(ConfigFormat::Json, text))
         return named;
-    const bool hasSections = text.starts_with('[') || text.find("\n[") != std::string_view::npos;
+    const bool hasSections = text.starts_with('[') || text.contains("\n[");
     for (const ConfigFormat format : {hasSections ? ConfigFormat::Ini : ConfigFormat::Env, ConfigFormat::Properties}) {
         if (hasKeys(format))
             return format;

@@ -374,7 +374,7 @@ std::optional<WriteOutcome> WriteSender::searchHistory(const HttpResponse &respo
 bool WriteSender::isByOtherClient(const ConfigValue &entry)
 {
     const std::string reason = stringMember(entry, "reason");
-    if (!reason.empty() && !m_nodes.reason.empty() && m_nodes.reason.find(reason) == std::string::npos)
+    if (!reason.empty() && !m_nodes.reason.empty() && !m_nodes.reason.contains(reason))
         return true; // Nodes remove spaces around a reason.
     if (!m_tokenName)
         m_tokenName = tokenNameIn(read("/"));

@@ -18,7 +18,7 @@ int logRefusal(const HttpResponse &response, std::string_view advice)
     log(cause + (advice.empty() ? "" : " ") + std::string(advice));
     const std::vector<ApiProblem::Finding> errors = ApiProblem::parse(response.body).errors;
     for (const auto &[pointer, patch, detail] : errors) {
-        if (errors.size() == 1 && cause.find((pointer + ' ').append(detail)) != std::string::npos && patch.empty())
+        if (errors.size() == 1 && cause.contains((pointer + ' ').append(detail)) && patch.empty())
             break; // The first line has said all.
         log("  " + (pointer.empty() ? "the whole text" : pointer.substr(0, 1000))
             + (patch.empty() ? "" : " (for " + patch.substr(0, 200) + ')') + ": " + detail.substr(0, 1000));

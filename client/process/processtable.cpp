@@ -118,7 +118,7 @@ bool handlesSignal(pid_t process, int signal)
         return false;
     // While a thread is in sigwait(), its signals are not shown as blocked.
     return isInSignalSet(status, "SigBlk", signal)
-        || readProcFile(procFolder(process) / "wchan").find("sigtimedwait") != std::string::npos;
+        || readProcFile(procFolder(process) / "wchan").contains("sigtimedwait");
 }
 
 } // namespace nesoi::client

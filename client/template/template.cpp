@@ -165,7 +165,7 @@ std::optional<Error> TemplateParser::addTag(const MustacheComponent &component, 
     const std::size_t line = m_lines.lineAt(component.position);
     if (component.tag.type == tag_type::partial)
         return m_result.problemAt(line, "Partials are not supported. Use a --template for each file.");
-    if (name.empty() || name.find_first_of("\r\n") != std::string::npos || name.find("{{") != std::string::npos)
+    if (name.empty() || name.find_first_of("\r\n") != std::string::npos || name.contains("{{"))
         return m_result.problemAt(line, "The tag has no name, or is not closed.");
     if (component.tag.is_section_begin() && ++scope.depth > maxSectionDepth)
         return m_result.problemAt(line, "More than " + std::to_string(maxSectionDepth) + " sections are nested.");

@@ -29,8 +29,7 @@ constexpr std::size_t maxHostText = 1024; ///< Three times this is less than ngi
 bool consistsOf(std::string_view text, std::string_view punctuation)
 {
     return std::ranges::all_of(text, [&](char c) {
-        return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
-            || punctuation.find(c) != std::string_view::npos;
+        return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || punctuation.contains(c);
     });
 }
 
@@ -62,7 +61,7 @@ bool isMachineName(std::string_view text)
     if (text.ends_with('.'))
         text.remove_suffix(1);
     if (text.empty() || text.size() > 253 || !consistsOf(text, "._-") || text.front() == '-' || text.front() == '.'
-        || text.back() == '.' || text.find("..") != std::string_view::npos)
+        || text.back() == '.' || text.contains(".."))
         return false;
     // Resolvers read "127.1" as an address, and nginx reads "unix:80" as the path of a socket.
     const bool isUnix = text.size() == 4 && strncasecmp(text.data(), "unix", 4) == 0;
@@ -100,7 +99,7 @@ std::optional<ConfigValue> parseCheckedEndpoint(std::string_view text)
 {
     const std::size_t schemeEnd = text.find("://");
     std::string scheme(schemeEnd == std::string_view::npos ? "" : text.substr(0, schemeEnd));
-    if (text.size() > maxHostText || text.find('\0') != std::string_view::npos || !consistsOf(scheme, "+-.:"))
+    if (text.size() > maxHostText || text.contains('\0') || !consistsOf(scheme, "+-.:"))
         return std::nullopt;
     std::ranges::transform(scheme, scheme.begin(), [](char c) { return c >= 'A' ? static_cast<char>(c | ' ') : c; });
     text.remove_prefix(schemeEnd == std::string_view::npos ? 0 : schemeEnd + 3);

@@ -101,8 +101,7 @@ std::optional<ResourcePath> InstanceHosts::takeNext()
 
 bool InstanceHosts::isWanted(const Record &host) const
 {
-    return (m_mention.isEmpty() || asStd(host.body()).find(asStd(m_mention)) != std::string_view::npos)
-        && (!m_filter || m_filter(host));
+    return (m_mention.isEmpty() || asStd(host.body()).contains(asStd(m_mention))) && (!m_filter || m_filter(host));
 }
 
 } // namespace nesoi

@@ -68,8 +68,7 @@ bool isFolderText(QByteArrayView text)
 {
     static const std::string member = "\n  \"config_file\": " + std::string(markText);
     // Each write of an application comes here. The first search begins with a rare character, so it is quick.
-    return asStd(text).find("_folder\": 1\n") != std::string_view::npos
-        && asStd(text).find(member) != std::string_view::npos;
+    return asStd(text).contains("_folder\": 1\n") && asStd(text).contains(member);
 }
 
 std::optional<Problem> checkKeepsKind(const ResourcePath &path, QByteArrayView currentText, bool becomesFolder)

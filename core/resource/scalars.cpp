@@ -28,7 +28,7 @@ std::optional<std::string_view> takeQuotedScalar(std::string_view &text, std::st
         return std::nullopt;
     const std::string_view quoted = text.substr(0, end + 1);
     text.remove_prefix(quoted.size());
-    if (quoted.find('\\') == std::string_view::npos)
+    if (!quoted.contains('\\'))
         return quoted.substr(1, end - 1);
     const auto parsed = parseStrictJson(quoted);
     if (!parsed)

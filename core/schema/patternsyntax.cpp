@@ -33,7 +33,7 @@ constexpr std::string_view categoryNames
 
 bool startsWithOneOf(std::string_view text, std::string_view characters)
 {
-    return !text.empty() && characters.find(text.front()) != std::string_view::npos;
+    return !text.empty() && characters.contains(text.front());
 }
 
 std::string_view skipAll(std::string_view text, std::string_view characters)

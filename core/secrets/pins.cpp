@@ -31,7 +31,7 @@ bool hasMalformedReferenceIn(const ConfigValue &value)
     size_t starts = 0;
     for (size_t at = 0; (at = value.text.find(secretReferenceStart, at)) != std::string::npos; ++at)
         ++starts;
-    return starts > findSecretReferences(value.text).size() || value.key.find(secretReferenceStart) != std::string::npos
+    return starts > findSecretReferences(value.text).size() || value.key.contains(secretReferenceStart)
         || std::ranges::any_of(value.children, hasMalformedReferenceIn);
 }
 
@@ -262,8 +262,7 @@ Result<SecretPins, Problem> choosePinsAndMarks(const Store &store, PinChooser ch
 bool mentionsSecrets(QByteArrayView text)
 {
     // Each write comes here. These parts begin with a rare character, so they are quick to search.
-    return asStd(text).find("-secret(") != std::string_view::npos
-        || asStd(text).find("_secrets\": ") != std::string_view::npos;
+    return asStd(text).contains("-secret(") || asStd(text).contains("_secrets\": ");
 }
 
 SecretPins secretPinsIn(QByteArrayView text)

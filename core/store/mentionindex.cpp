@@ -47,7 +47,7 @@ MentionedNames findKeysAfter(std::string_view opening, std::string_view text)
 /// lineStart: the line break and the indentation before the keys of the application.
 MentionedNames findPinnedNames(std::string_view text, const std::string &lineStart)
 {
-    if (text.find("_secrets\": {") == std::string_view::npos) // It begins with a rare character, so this is quick.
+    if (!text.contains("_secrets\": {")) // It begins with a rare character, so this is quick.
         return {};
     const size_t begin = text.rfind(lineStart + '"' + std::string(secretPinsMember) + "\": {\n");
     if (begin == std::string_view::npos)

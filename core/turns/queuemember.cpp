@@ -34,7 +34,7 @@ void readAttributes(const Store &store, SharedVersions &shared, QueueMember &mem
     }));
     member.labels.clear();
     for (const std::string &label : labelsOfInstance(record)) {
-        if (label.find(' ') == std::string::npos)
+        if (!label.contains(' '))
             member.labels.append(member.labels.empty() ? "" : " ").append(label);
     }
     member.labels.shrink_to_fit();

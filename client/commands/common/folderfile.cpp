@@ -38,7 +38,7 @@ std::string rolloutOfFileChange(const FolderFileChange &change, const std::strin
 std::optional<FolderFilePath> FolderFilePath::parse(const std::string &path)
 {
     const std::string application = "/app/" + nameInPath(path);
-    if (!namesApplication(application) || path.find('?') != std::string::npos
+    if (!namesApplication(application) || path.contains('?')
         || (path + '/').starts_with(application + "/config/history/"))
         return std::nullopt;
     for (const std::string &prefix : {application + "/files/", application + "/config/"}) {

@@ -72,8 +72,7 @@ bool isHostAndPort(const std::string &node)
 {
     const std::size_t colon = node.find_last_not_of("0123456789");
     const auto isAllowed = [](char c) {
-        return std::isalnum(static_cast<unsigned char>(c)) != 0
-            || std::string_view(".-_:[]").find(c) != std::string_view::npos;
+        return std::isalnum(static_cast<unsigned char>(c)) != 0 || std::string_view(".-_:[]").contains(c);
     };
     return colon != std::string::npos && colon > 0 && colon + 1 < node.size() && node[colon] == ':'
         && std::ranges::all_of(node, isAllowed);
@@ -127,7 +126,7 @@ std::optional<Error> applyContextFile(CommonOptions &common, const std::string &
 {
     if (!common.context.empty())
         return Error{"Set either NESOI_CONTEXT or NESOI_CONTEXT_FILE."};
-    if (path.find("\"nesoi_context\"") != std::string::npos) // Other errors would print the token.
+    if (path.contains("\"nesoi_context\"")) // Other errors would print the token.
         return Error{"--context-file needs the path of a file, and not its content. So does NESOI_CONTEXT_FILE."};
     const Result<ContextFile, Error> file = readContextFile(path);
     if (!file)

@@ -50,7 +50,7 @@ std::optional<Error> checkResourcePath(std::string &path)
         return Error{"Secrets have their own commands: nesoi secret put, get, list, rotate and destroy. `nesoi help "
                      "secret` explains them."};
     if (const std::optional<FolderFilePath> file = FolderFilePath::parse(path.substr(0, path.find('?')))) {
-        if (path.find('?') != std::string::npos) // The node would take the part before it for the name.
+        if (path.contains('?')) // The node would take the part before it for the name.
             return Error{"The path of a file takes no parameters. Write %3F for a ? in its name."};
         if (const std::optional<FolderError> problem = checkFolderPath(file->name))
             return Error{problem->detail};
@@ -243,7 +243,7 @@ Option formatOption(std::string &format, const std::string &defaultHelp, std::st
 
 void warnOfOldSamples(const std::string &query)
 {
-    if (!query.empty() && query.find("{{elapsed}}]") == std::string::npos)
+    if (!query.empty() && !query.contains("{{elapsed}}]"))
         log("The metric may judge samples from before the change. Give its selectors the range [{{elapsed}}].");
 }
 

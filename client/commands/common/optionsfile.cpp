@@ -31,7 +31,7 @@ bool isInQuotes(std::string_view text)
 /// Returns a sentence if a value probably has more than its author meant, and otherwise null.
 const char *warningAboutSetting(const Option &option, const std::string &value)
 {
-    const auto has = [&value](const char *part) { return value.find(part) != std::string::npos; };
+    const auto has = [&value](const char *part) { return value.contains(part); };
     const std::size_t quote = value.find_first_of("\"'");
     // Each side of a pair such as NAME=FILE may have quotes. In commands and attributes, they have a meaning.
     const bool isPair = option.name() == "--app" || option.name() == "--template" || option.name() == "--endpoint";
@@ -174,9 +174,9 @@ std::string OptionsFile::withPlace(const std::string &message) const
     for (const Entry &entry : m_entries) {
         if (entry.option.name() != name)
             continue;
-        if (name == "--token-file" && entry.value.find('/') == std::string::npos) // It may be the token itself.
+        if (name == "--token-file" && !entry.value.contains('/')) // It may be the token itself.
             return placeOf(entry.line) + "token-file needs the path of a readable file that has the token.";
-        if (message.find('"' + entry.value + '"') != std::string::npos)
+        if (message.contains('"' + entry.value + '"'))
             return placeOf(entry.line) + message;
         lines.push_back(entry.line);
     }

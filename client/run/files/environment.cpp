@@ -155,7 +155,7 @@ std::vector<std::string> Environment::selectVariables(const std::vector<std::str
     for (const auto &[rank, variable] : ordered) {
         const long size = rank.second;
         std::string cause;
-        if (variable->text.find('\0') != std::string::npos)
+        if (variable->text.contains('\0'))
             cause = "it contains a NUL character";
         else if (size > maxSize)
             cause = "a variable can have at most " + std::to_string(maxSize) + " bytes";

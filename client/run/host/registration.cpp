@@ -148,13 +148,13 @@ std::string withAddress(const std::string &endpoint, const std::string &address)
     const auto [host, end] = findHostAndPort(endpoint);
     if (host != end && endpoint[host] != ':')
         return endpoint;
-    const bool isIpv6 = address.find(':') != std::string::npos;
+    const bool isIpv6 = address.contains(':');
     return endpoint.substr(0, host) + (isIpv6 ? '[' + address + ']' : address) + endpoint.substr(host);
 }
 
 std::optional<std::string> addMissingBrackets(const std::string &endpoint)
 {
-    if (endpoint.find("://") == std::string::npos)
+    if (!endpoint.contains("://"))
         return endpoint;
     const auto [begin, end] = findHostAndPort(endpoint);
     const std::string hostAndPort = endpoint.substr(begin, end - begin);

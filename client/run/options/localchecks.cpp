@@ -65,7 +65,7 @@ std::string accountName(const char *table, unsigned id)
 
 Result<std::string, Error> findExecutable(const std::string &word)
 {
-    const bool isPath = word.find('/') != std::string::npos;
+    const bool isPath = word.contains('/');
     const char *variable = std::getenv("PATH");
     std::istringstream folders(std::string(isPath ? "" : variable != nullptr ? variable : "/bin:/usr/bin") + ':');
     std::string reason = "It is not in PATH";

@@ -173,7 +173,7 @@ std::optional<Error> readTemplates(const std::vector<std::string> &texts, const 
             return Error{"--template must be IN=OUT, such as nginx.conf.mustache=nginx.conf, not \"" + text + "\"."};
         Result<Template, Error> source = loadTemplate(files->first, labels);
         if (std::error_code error;
-            !source && files->second.find('=') != std::string::npos && !std::filesystem::exists(files->first, error))
+            !source && files->second.contains('=') && !std::filesystem::exists(files->first, error))
             return Error{source.error().text + " In --template IN=OUT, only OUT can contain \"=\"."};
         if (!source)
             return source.error();

@@ -16,7 +16,7 @@ namespace
 
 bool isOneOf(char c, std::string_view characters)
 {
-    return characters.find(c) != std::string_view::npos;
+    return characters.contains(c);
 }
 
 Error shellProblem(const std::string &option, const std::string &subject)
@@ -60,7 +60,7 @@ Result<std::vector<std::string>, Error> parseCommand(std::string_view text, cons
         return words;
     if (words->empty() || words->front().empty())
         return Error{option + " needs a command" + (option == "--verify" ? ", such as 'nginx -t -c'." : ".")};
-    const auto hasBraces = [](const std::string &word) { return word.find("{}") != std::string::npos; };
+    const auto hasBraces = [](const std::string &word) { return word.contains("{}"); };
     if (option == "--verify" && std::ranges::any_of(*words, hasBraces)
         && std::ranges::none_of(*words, isPathPlaceholder))
         return shellProblem(option, "{} inside a longer argument");

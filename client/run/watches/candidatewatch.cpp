@@ -68,7 +68,7 @@ bool CandidateWatch::receiveAnnouncement(const HttpResponse &response)
 bool CandidateWatch::hasAnnouncedPart() const
 {
     // A proxy may have added something to the ETag.
-    return m_etag && (m_etag->empty() ? m_announcedTag == "none" : m_etag->find(m_announcedTag) != std::string::npos);
+    return m_etag && (m_etag->empty() ? m_announcedTag == "none" : m_etag->contains(m_announcedTag));
 }
 
 void CandidateWatch::chooseRequest()

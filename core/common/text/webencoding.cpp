@@ -48,7 +48,7 @@ std::string percentEncoded(std::string_view text)
     constexpr std::string_view hex = "0123456789ABCDEF";
     std::string encoded;
     for (const char c : text) {
-        if (const auto byte = static_cast<unsigned char>(c); unreserved.find(c) == std::string_view::npos)
+        if (const auto byte = static_cast<unsigned char>(c); !unreserved.contains(c))
             encoded += {'%', hex[byte / 16U], hex[byte % 16U]};
         else
             encoded += c;

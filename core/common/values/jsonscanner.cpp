@@ -112,7 +112,7 @@ bool JsonScanner::takeEscape()
 {
     const char letter = at(++m_position);
     if (letter != 'u') {
-        if (letter == '\0' || escapes.find(letter) == std::string_view::npos)
+        if (letter == '\0' || !escapes.contains(letter))
             return fail("write a backslash as two, or use a valid escape such as \\n");
         ++m_position;
         return true;

@@ -49,7 +49,7 @@ bool losesAllKeys(QByteArrayView before, QByteArrayView after)
     if (!isOnlyEntry || !(entry.ends_with(" \"\"") || entry.ends_with(" null")))
         return false;
     const std::string key = '\n' + std::string(entry.substr(0, entry.rfind(' ') + 1));
-    return entry != old->front() && (entry == "    null" || asStd(before).find(key) == std::string_view::npos);
+    return entry != old->front() && (entry == "    null" || !asStd(before).contains(key));
 }
 
 /// Accepts "-", and a name with an extension or a folder. Any other word may as well be a value.
@@ -58,8 +58,7 @@ bool isMereFileName(std::string_view line)
     constexpr size_t maxPathBytes = 4096;
     static const QRegularExpression extensionOrFolder(uR"(\.[A-Za-z]\w*\z|\A[^\s/]*/\S*\z|\A@?-\z)"_s);
     return line.size() <= maxPathBytes && line.find_first_of("\"'{}[]=,") == std::string_view::npos
-        && line.find(": ") == std::string_view::npos
-        && extensionOrFolder.match(QString::fromUtf8(QByteArrayView(line))).hasMatch();
+        && !line.contains(": ") && extensionOrFolder.match(QString::fromUtf8(QByteArrayView(line))).hasMatch();
 }
 
 /// Returns what curl has probably done to a file, and the right option. Returns nothing if the body looks intended.

@@ -11,7 +11,7 @@ namespace
 
 bool hasPhrase(std::string_view sentence, std::string_view phrase)
 {
-    return sentence.find(phrase) != std::string_view::npos;
+    return sentence.contains(phrase);
 }
 
 /// Returns what follows a phrase, up to one of the characters in `ends`.

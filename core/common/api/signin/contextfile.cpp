@@ -42,7 +42,7 @@ std::string onlyCertificates(std::string_view pem)
         const std::string_view line = pem.substr(0, std::min(pem.find('\n'), pem.size() - 1) + 1);
         pem.remove_prefix(line.size());
         if (line.starts_with("-----BEGIN "))
-            isInside = line.find("CERTIFICATE-----") != std::string_view::npos;
+            isInside = line.contains("CERTIFICATE-----");
         if (isInside)
             kept += line;
         isInside = isInside && !line.starts_with("-----END ");

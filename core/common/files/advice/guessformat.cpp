@@ -68,7 +68,7 @@ ConfigFormat guessFormat(std::string_view text)
         return ConfigFormat::Toml;
     if (std::ranges::any_of(lines, isSectionLine))
         return ConfigFormat::Ini;
-    return first.find('=') == std::string::npos ? ConfigFormat::Text : ConfigFormat::Properties;
+    return first.contains('=') ? ConfigFormat::Properties : ConfigFormat::Text;
 }
 
 bool namesFormat(std::string_view path)

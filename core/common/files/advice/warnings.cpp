@@ -82,7 +82,7 @@ std::optional<std::string> oldYamlNumber(std::string_view text)
     const std::string_view exponent = text.substr(letter);
     std::string fraction(text.substr(point, letter - point));
     const bool hasExponent = exponent.size() > 2 && consistsOf(exponent.substr(1, 1), "+-")
-        && consistsOf(exponent.substr(2), "0123456789") && text.find(':') == std::string_view::npos;
+        && consistsOf(exponent.substr(2), "0123456789") && !text.contains(':');
     if (!consistsOf(fraction.substr(1), "0123456789_") || (!exponent.empty() && !hasExponent))
         return std::nullopt;
     std::erase(fraction, '_');
@@ -223,14 +223,14 @@ private:
     {
         forEachChild(value, value.type == Type::Array, [this](const ConfigValue &child) { checkYamlValues(child); });
         const std::string &text = value.spelling;
-        if (text.empty() || std::string_view("\"'|>").find(text[0]) != std::string_view::npos)
+        if (text.empty() || std::string_view("\"'|>").contains(text[0]))
             return;
         if ((value.type == Type::Boolean || (value.type == Type::Number && !hasAnyOf("eE", text)))
             && text == value.text)
             return; // All versions of YAML read these like JSON.
         const auto other = otherYamlReading(value);
-        const bool hasFalseSpace = text.starts_with(noBreakSpace) || text.starts_with("-\u00A0")
-            || text.find(":\u00A0") != std::string::npos;
+        const bool hasFalseSpace
+            = text.starts_with(noBreakSpace) || text.starts_with("-\u00A0") || text.contains(":\u00A0");
         // Aliases repeat the values of their anchors.
         if (!(other || hasFalseSpace || isUnknownTagAlone(value)) || !m_yamlScalars.emplace(value.line, text).second)
             return;
@@ -327,7 +327,7 @@ private:
                 add(Kind::Backticks, lineAt(entry.begin));
         } else if (const auto comment = findCutComment(entry)) {
             add(Kind::CutComment, lineAt(*comment));
-        } else if (isEnv && value.find('#') != std::string_view::npos && !consistsOf(value.substr(0, 1), "\"'")) {
+        } else if (isEnv && value.contains('#') && !consistsOf(value.substr(0, 1), "\"'")) {
             add(Kind::KeptComment, lineAt(entry.begin));
         } else if (firstLine.ends_with('\\') && !isWindowsFolder) {
             add(Kind::ContinuedLine, lineAt(entry.valueBegin));
@@ -344,10 +344,9 @@ private:
         bool followsText = false;
         for (std::size_t i = entry.valueBegin; m_file.format == ConfigFormat::Ini && i < entry.end; ++i) {
             const char c = m_text[i];
-            if (marks.find(c) != std::string_view::npos && i > entry.valueBegin && !followsText)
+            if (marks.contains(c) && i > entry.valueBegin && !followsText)
                 i = std::min(m_text.find_first_of("\r\n", i), entry.end); // All readers skip a line of comment.
-            else if (marks.find(c) != std::string_view::npos && followsText
-                     && consistsOf(m_text.substr(i - 1, 1), " \t"))
+            else if (marks.contains(c) && followsText && consistsOf(m_text.substr(i - 1, 1), " \t"))
                 return i;
             else if (c != ' ' && c != '\t')
                 followsText = c != '\r' && c != '\n';

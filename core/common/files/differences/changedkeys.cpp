@@ -146,7 +146,7 @@ bool isKeyWanted(std::string_view changed, std::string_view wanted)
 {
     const std::string key = delimitedKey(changed);
     const std::string part = delimitedKey(wanted);
-    return key.find(part) != std::string::npos || part.starts_with(key);
+    return key.contains(part) || part.starts_with(key);
 }
 
 } // namespace nesoi

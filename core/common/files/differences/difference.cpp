@@ -120,7 +120,7 @@ public:
     }
 
 private:
-    static bool isText(const ConfigValue *value) { return value->text.find('\n') != std::string::npos; }
+    static bool isText(const ConfigValue *value) { return value->text.contains('\n'); }
     bool isSecret(const ConfigValue *value) const { return m_secrets && value && m_secrets->contains(*value); }
 
     void compare(const std::string &key, const ConfigValue *before, const ConfigValue *after)

@@ -79,7 +79,7 @@ std::string_view findAmbiguity(ConfigFormat format, const ConfigValue &before, c
     }
     if (before.text == after.text)
         return {};
-    if (format == ConfigFormat::Env && after.text.find('\r') != std::string::npos)
+    if (format == ConfigFormat::Env && after.text.contains('\r'))
         return "The readers of env files do not agree on a carriage return. Store the secret without one.";
     if (format == ConfigFormat::Env && expansionsIn(before.spelling) != expansionsIn(after.spelling))
         return "A shell would expand other variables than before. Beside a reference, write variables as ${NAME}, and "
@@ -216,7 +216,7 @@ struct MisreadSecrets {
 
 bool mayHaveReferences(const ConfigFile &file)
 {
-    return file.text.find(secretReferenceStart) != std::string::npos;
+    return file.text.contains(secretReferenceStart);
 }
 
 Result<ConfigFile, SecretRefusal> writeSecretsIntoFolder(const ConfigFile &folder, const SecretValues &secrets)

@@ -30,8 +30,8 @@ bool isAsciiByte(char c)
 bool isPlainYamlString(std::string_view text, bool isInFlow)
 {
     if (text.empty() || hasAnyOf(text.substr(0, 1), "-?:,[]{}#&*!|>'\"%@` ~+=<") || text.ends_with(' ')
-        || text.ends_with(':') || text.find(": ") != std::string_view::npos || text.find(" #") != std::string_view::npos
-        || (isInFlow && hasAnyOf(text, ",[]{}:?")) || hasTypeInYaml(text))
+        || text.ends_with(':') || text.contains(": ") || text.contains(" #") || (isInFlow && hasAnyOf(text, ",[]{}:?"))
+        || hasTypeInYaml(text))
         return false;
     // What only resembles a number gets quotes, too. Without them, files would differ from those of earlier releases.
     if (text.front() == '.')
@@ -192,9 +192,7 @@ std::string ValueWriter::string(const ConfigValue &value, bool isInFlow, std::st
     const std::string &text = value.text;
     const char quote = hasAnyOf(replaced.substr(0, 1), "\"'") ? replaced.front() : '\0';
     if (m_format == ConfigFormat::Env)
-        return envString(text, quote,
-                         quote != '\'' && replaced.find("${") != std::string_view::npos
-                             && replaced.find("\\${") == std::string_view::npos);
+        return envString(text, quote, quote != '\'' && replaced.contains("${") && !replaced.contains("\\${"));
     if (m_format == ConfigFormat::Ini)
         return iniString(value, quote);
     if (m_format == ConfigFormat::Properties)

@@ -120,7 +120,7 @@ Result<ConfigFile, EditError> withVariablesInOrder(const EditedFile &merged, con
         return merged.file;
     std::string text = merged.file.text;
     if (!text.ends_with('\n') && !text.ends_with('\r'))
-        text += text.find("\r\n") == std::string::npos ? "\n" : "\r\n";
+        text += text.contains("\r\n") ? "\r\n" : "\n";
     const Splices lines(text);
     const std::vector<SourceEntry> &entries = merged.source.outline.children;
     const auto beginOf = [&](std::size_t entry) { // The comments at the top belong to the file.

@@ -49,7 +49,7 @@ ConfigValue folderMark()
 
 bool isNameOfHiddenFile(std::string_view name)
 {
-    return name.starts_with('.') && toLowerCase(name).find(".nesoi-") != std::string::npos;
+    return name.starts_with('.') && toLowerCase(name).contains(".nesoi-");
 }
 
 std::optional<FolderError> checkFolderPath(std::string_view path)
@@ -62,7 +62,7 @@ std::optional<FolderError> checkFolderPath(std::string_view path)
     };
     if (path.size() > maxPathBytes)
         return refuse("has more than " + std::to_string(maxPathBytes) + " bytes: shorten it.");
-    if (path.find('\\') != std::string_view::npos)
+    if (path.contains('\\'))
         return refuse("has a backslash: separate folders with `/`.");
     if (std::cmp_greater(std::ranges::count(path, '/'), maxFolderDepth))
         return refuse("has more than " + std::to_string(maxFolderDepth) + " levels of subfolders: move the file up.",

@@ -21,7 +21,7 @@ constexpr size_t npos = std::string_view::npos;
 
 bool isOneOf(char c, std::string_view characters)
 {
-    return characters.find(c) != npos;
+    return characters.contains(c);
 }
 
 /// A position in a text that has no NUL. LF, CRLF and CR each read as one '\n'.
@@ -248,7 +248,7 @@ std::string_view parseEnvName(TextCursor &cursor)
 bool isAtBacktickLines(TextCursor cursor)
 {
     cursor.takeWhile(" \t");
-    return cursor.takeOneOf("`") && cursor.takeRestOfLine().find('`') == npos;
+    return cursor.takeOneOf("`") && !cursor.takeRestOfLine().contains('`');
 }
 
 /// Parses a value with several lines in backticks, as the dotenv of Node.js allows.
@@ -348,7 +348,7 @@ std::optional<SyntaxError> parseIniEntry(const EntryCollector &section, std::str
     const size_t indentation = indentationAt(text, begin);
     for (TextCursor next = cursor; next.skipToEntry(";#") && indentationAt(text, next) > indentation; cursor = next) {
         const std::string_view more = withoutComment(next.takeRestOfLine(), ";#");
-        if (!isList && (more.find('=') != npos || more.starts_with('[')))
+        if (!isList && (more.contains('=') || more.starts_with('[')))
             break;
         value.append(value.empty() ? "" : "\n").append(more);
         written = {written.data(), more.data() + more.size()};
@@ -400,7 +400,7 @@ ParsedConfig parsePropertiesFile(std::string_view text, const ParseLimits &, Sou
 ParsedConfig parseEnvFile(std::string_view text, const ParseLimits &, SourceEntry *outline)
 {
     ParsedConfig values = parseEnvEntries(text, outline, false);
-    if (values || text.find('`') == npos)
+    if (values || !text.contains('`'))
         return values;
     // Compat(0.2.0): Backticks are quotes only in files that this release refuses, so stored files keep their values.
     if (outline)

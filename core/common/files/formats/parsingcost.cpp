@@ -82,7 +82,7 @@ std::int64_t parsingCostOfFile(ConfigFormat format, std::string_view text, const
         return ofText + bytesPerFileValue * countAnyOf(text, format == ConfigFormat::Ini ? "\n\r[" : "\n\r");
     if (format == ConfigFormat::Toml)
         return ofText + bytesPerTomlValue * countAnyOf(text, "=,[.");
-    const bool mayHaveAliases = text.find('&') != std::string_view::npos && text.find('*') != std::string_view::npos;
+    const bool mayHaveAliases = text.contains('&') && text.contains('*');
     return ofText + bytesPerFileValue * countAnyOf(text, "\n\r,[{")
         + (mayHaveAliases ? bytesPerJsonValue * countCopiedYamlNodes(text, limits) : 0);
 }

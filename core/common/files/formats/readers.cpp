@@ -81,7 +81,7 @@ bool hasPhpKeyword(std::string_view text)
 bool isMisreadByPhp(std::string_view text, char quote)
 {
     if (quote != '\0')
-        return quote == '"' && (hasEscapeOf(text, "\\$") || text.find("${") != std::string_view::npos);
+        return quote == '"' && (hasEscapeOf(text, "\\$") || text.contains("${"));
     for (std::size_t i = 0; i < text.size(); ++i) {
         if (hasAnyOf(text.substr(i, 1), "!\"&'();=^|~\n") || text.substr(i, 2) == "${")
             return true;
@@ -201,7 +201,7 @@ bool hasTypeInYaml(std::string_view spelling)
 bool isUnicodeSpace(char32_t c)
 {
     return (c >= 0x2000 && c <= 0x200A)
-        || std::u32string_view(U"\u0085\u00A0\u1680\u2028\u2029\u202F\u205F\u3000").find(c) != std::string_view::npos;
+        || std::u32string_view(U"\u0085\u00A0\u1680\u2028\u2029\u202F\u205F\u3000").contains(c);
 }
 
 bool hasUnicodeSpaceAtEdge(std::string_view text)

@@ -76,7 +76,7 @@ private:
     {
         const std::string_view written = takeToken(" \t.=]");
         std::string key(written);
-        if (written.find('\\') != std::string_view::npos) {
+        if (written.contains('\\')) {
             if (const auto pair = parseTomlFile(key + "=0", {}, nullptr))
                 key = pair->children.front().key;
         } else if (written.starts_with('"') || written.starts_with('\'')) {

@@ -58,7 +58,7 @@ std::optional<SyntaxError> checkKeyLimits(std::string_view text, const ParseLimi
             open.push_back(open.back() + dots + 1);
         else if ((c == ']' || c == '}') && open.size() > 1)
             open.pop_back();
-        dots = std::string_view("[]{},\n").find(c) != std::string_view::npos ? 0 : dots + (c == '.' ? 1 : 0);
+        dots = std::string_view("[]{},\n").contains(c) ? 0 : dots + (c == '.' ? 1 : 0);
         isInValue = c == '=' || (isInValue && (c != '\n' || open.size() > 1));
         if (open.back() + dots > limits.maxDepth)
             return SyntaxError::at(text, i, tooDeepCause(limits));

@@ -19,7 +19,7 @@ namespace
 size_t endOfBlockScalar(std::string_view text, size_t begin, size_t end)
 {
     const std::string_view scalar = text.substr(begin, end - begin);
-    if (scalar.substr(0, scalar.find_first_of(" \t\r\n")).find('+') == std::string_view::npos)
+    if (!scalar.substr(0, scalar.find_first_of(" \t\r\n")).contains('+'))
         return begin + scalar.find_last_not_of("\r\n") + 1;
     return end - (scalar.ends_with("\r\n") ? 2 : scalar.ends_with('\n') || scalar.ends_with('\r') ? 1 : 0);
 }

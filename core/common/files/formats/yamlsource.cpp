@@ -108,7 +108,7 @@ bool mayNeedAdapting(std::string_view text)
             i = text.find(mark, i + 1);
         return i < text.size();
     };
-    const auto occurs = [text](std::string_view part) { return text.find(part) != std::string_view::npos; };
+    const auto occurs = [text](std::string_view part) { return text.contains(part); };
     constexpr std::array<std::string_view, 5> parts{"\t", "\x7F", "\xC2", "\u2028", "\u2029"}; // C2 begins C1 controls.
     return std::ranges::any_of(parts, occurs) || std::ranges::any_of(std::string_view(":?&*"), followsSeparator)
         || !isUtf8(text);

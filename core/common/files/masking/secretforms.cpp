@@ -33,7 +33,7 @@ bool isLetterOrDigit(char c)
 
 bool isTokenCharacter(char c)
 {
-    return isLetterOrDigit(c) || std::string_view("_-.+/=~$\\").find(c) != std::string_view::npos;
+    return isLetterOrDigit(c) || std::string_view("_-.+/=~$\\").contains(c);
 }
 
 bool isNumeral(std::string_view text)
@@ -213,7 +213,7 @@ std::size_t passwordOfPgpass(std::string_view line)
 /// Masks the passwords of `curl -u user:password`, `mysql -pPASSWORD`, `redis-cli -a PASSWORD` and an ACL of Redis.
 std::string maskPasswordsOfCommands(std::string_view line)
 {
-    const auto mentions = [line](std::string_view word) { return line.find(word) != std::string_view::npos; };
+    const auto mentions = [line](std::string_view word) { return line.contains(word); };
     const bool isCurl = mentions("curl ");
     const bool isMysql = mentions("mysql") || mentions("mariadb");
     const bool isRedis = mentions("redis-cli ");
@@ -230,7 +230,7 @@ std::string maskPasswordsOfCommands(std::string_view line)
         std::size_t secret = std::string_view::npos;
         if (isCurl
             && (previous == "-u" || previous == "--user" || word.starts_with("-u") || word.starts_with("--user=")))
-            secret = word.find(':') == std::string_view::npos ? secret : word.find(':') + 1;
+            secret = word.contains(':') ? word.find(':') + 1 : secret;
         else if (isMysql && word.starts_with("-p"))
             secret = 2;
         else if (isRedis && previous == "-a")

@@ -202,9 +202,8 @@ std::size_t endOfSecretName(std::string_view line)
 
 std::size_t endOfListedName(std::string_view line, const SecretKeyNames &names)
 {
-    const auto isInWord = [line](std::size_t i) {
-        return i < line.size() && line[i] != '.' && nameCharacters.find(line[i]) != std::string_view::npos;
-    };
+    const auto isInWord
+        = [line](std::size_t i) { return i < line.size() && line[i] != '.' && nameCharacters.contains(line[i]); };
     for (std::size_t begin = 0; begin < line.size() && !names.empty(); ++begin) {
         for (std::size_t end = begin + 1; end <= line.size() && !isInWord(begin - 1); ++end) {
             const std::string_view part = line.substr(begin, end - begin);

@@ -27,7 +27,7 @@ inline constexpr std::string_view nameCharacters = "abcdefghijklmnopqrstuvwxyzAB
 
 [[nodiscard]] inline bool hasPart(std::string_view text, std::string_view part)
 {
-    return text.find(part) != std::string_view::npos;
+    return text.contains(part);
 }
 
 /// Names such as "auth" name a secret if their value is a text. Otherwise it is a section with ordinary settings.

@@ -80,7 +80,7 @@ bool isUnmistakable(ConfigFormat format, const WrittenValue &value)
         return isQuoted ? spelling.size() == value.text.size() + 2 && !hasAnyOf(value.text, "\\`\"'")
                         : !hasAnyOf(withoutSecretReferences(spelling), " \t\\`\"'~#&|;<>()[]{}?*!^");
     if (format == ConfigFormat::Properties) // Java has two encodings, and some libraries split lists at commas.
-        return std::ranges::all_of(spelling, isAscii) && spelling.find("\\,") == std::string::npos;
+        return std::ranges::all_of(spelling, isAscii) && !spelling.contains("\\,");
     if (format == ConfigFormat::Yaml && value.type == Number) // YAML 1.1 takes 1e3, 0o17 and -.5 for strings.
         return spelling.starts_with("0x") || (!hasAnyOf(spelling, "eEo") && spelling.find_first_not_of("+-.") < 2);
     if (format == ConfigFormat::Yaml && value.type == String) // Ruby has :symbols, and numbers such as 1,000.
@@ -144,7 +144,7 @@ bool areReadAlike(const ConfigFile &one, const ConfigFile &other)
 bool hasPlaceholder(std::string_view text)
 {
     constexpr std::array marks{"$", "{{", "{%", "%{", "#{", "<%", "(("};
-    return std::ranges::any_of(marks, [text](const char *mark) { return text.find(mark) != std::string_view::npos; });
+    return std::ranges::any_of(marks, [text](const char *mark) { return text.contains(mark); });
 }
 
 bool isBeyondJson(ConfigFormat format, const ConfigValue &value)

@@ -81,7 +81,7 @@ void SchemaLinks::addTargets(Subschemas &targets, std::string_view reference) co
         targets.insert(followJsonPointer(&m_root, fragment));
     for (const auto &[schema, id] : m_names) {
         const bool isAnchorOnly = id.starts_with('#') && id.size() > 1 && id[1] != '/';
-        if (id.find(name) != std::string::npos && (isAnchor || !isAnchorOnly))
+        if (id.contains(name) && (isAnchor || !isAnchorOnly))
             targets.insert(followJsonPointer(schema, fragment));
     }
 }

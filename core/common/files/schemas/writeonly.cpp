@@ -82,7 +82,7 @@ private:
         const auto namesFirstPart = [key](const ConfigValue *schema) {
             return schema->at("properties").find(key.substr(0, key.find('.'))) != nullptr;
         };
-        if (key.find('.') == std::string_view::npos || std::ranges::none_of(start, namesFirstPart))
+        if (!key.contains('.') || std::ranges::none_of(start, namesFirstPart))
             return;
         const Subschemas *schemas = &start;
         for (std::size_t begin = 0; begin < key.size() && !schemas->empty();) {
