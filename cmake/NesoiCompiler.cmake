@@ -5,6 +5,9 @@
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     set(gcc ${CMAKE_CXX_COMPILER})
+    # GCC 16.2 destroys a temporary in the range of a for loop even if && or || has skipped its construction. With this
+    # option, temporaries inside that expression end before the loop, as in C++20.
+    add_compile_options(-fno-range-for-ext-temps)
 else()
     set(gcc g++) # Clang uses its library.
 endif()

@@ -24,7 +24,7 @@ function(nesoi_test_program program sources)
     if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
         target_compile_options(${program} PRIVATE -Wno-conversion) # The QTRY_ macros convert numbers.
     endif()
-    if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
         target_compile_options(${program} PRIVATE -Wno-dangling-reference) # It suspects helpers that look things up.
     endif()
 

@@ -22,6 +22,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 BUILD = ROOT / "build" / "debug"
 BATCH_SIZE = 64
+OPTIONS_OF_GCC = "-fno-range-for-ext-temps", "-Wno-dangling-reference"  # Clang does not know them.
 
 
 @dataclass(frozen=True)
@@ -94,7 +95,8 @@ def is_tidy(batch: Batch) -> bool:
 
     folders = sorted({f"-I{file.parent}" for file in batch.files})  # As #include "..." looks there first.
     gcc_folder = Path(run(batch.target.compiler, "-print-libgcc-file-name").stdout.strip()).parent
-    options = [*batch.target.options, "-Wno-shadow", f"--gcc-install-dir={gcc_folder}", *folders]
+    options = [option for option in batch.target.options if option not in OPTIONS_OF_GCC]
+    options += ["-Wno-shadow", f"--gcc-install-dir={gcc_folder}", *folders]
     if any("#include <dtl/" in text for text in texts.values()):  # A function that we do not call is not valid C++.
         options += ["-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20"]
     result = run("clang-tidy-22", "--quiet", f"--config-file={ROOT / '.clang-tidy'}", joined, "--", *options)

@@ -46,7 +46,7 @@ public:
     /// Pays for finding a key among sorted ones.
     bool spendOnSearch(std::string_view key, std::size_t count, const Place &place)
     {
-        return spend((1 + std::bit_width(count)) * (1 + key.size() / 64), place);
+        return spend(std::size_t(1 + std::bit_width(count)) * (1 + key.size() / 64), place);
     }
 
     bool spend(std::uint64_t steps, const Place &place)
