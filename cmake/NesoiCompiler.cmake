@@ -5,9 +5,6 @@
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     set(gcc ${CMAKE_CXX_COMPILER})
-    # GCC 16.2 destroys a temporary in the range of a for loop even if && or || has skipped its construction. With this
-    # option, temporaries inside that expression end before the loop, as in C++20.
-    add_compile_options(-fno-range-for-ext-temps)
 else()
     set(gcc g++) # Clang uses its library.
 endif()
@@ -22,6 +19,10 @@ cmake_path(GET libgcc PARENT_PATH gcc_folder)
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
     add_compile_options(--gcc-install-dir=${gcc_folder})
     add_link_options(--gcc-install-dir=${gcc_folder})
+else()
+    # GCC 16.2 destroys a temporary in the range of a for loop even if && or || has skipped its construction. With this
+    # option, temporaries inside that expression end before the loop, as in C++20.
+    add_compile_options(-fno-range-for-ext-temps)
 endif()
 
 execute_process(COMMAND ${gcc} -print-file-name=libstdc++.so OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE)
