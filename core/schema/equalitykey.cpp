@@ -35,7 +35,7 @@ bool appendNumberKey(std::string &key, std::string_view text)
 
 bool appendMemberKeys(std::string &key, const ConfigValue &object, SchemaBudget &budget)
 {
-    const auto comparisons = std::uint64_t(2 * std::bit_width(object.children.size()));
+    const std::uint64_t comparisons = 2 * std::uint64_t(std::bit_width(object.children.size()));
     std::vector<const ConfigValue *> members;
     for (const ConfigValue &member : object.children) {
         if (!budget.spend(comparisons * (1 + member.key.size() / 32)))
