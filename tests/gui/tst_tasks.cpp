@@ -289,7 +289,9 @@ void TasksTest::undoTheCauseOfAnOutage()
         return state.startsWith(u"0 of 2 healthy"_s);
     };
     const auto isUp = [&] {
+        // An unhealthy host stays alive until its ttl ends, and the hidden list may not show the outage.
         return namesIn(rest.get("/srv/shop?alive=true")).size() == 2
+            && !rest.get("/status").body.contains("service-unhealthy")
             && !problems.entries().value(0).path.startsWith("/srv");
     };
     QTRY_VERIFY(isUp());
