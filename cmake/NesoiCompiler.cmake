@@ -23,6 +23,7 @@ else()
     # GCC 16.2 destroys a temporary in the range of a for loop even if && or || has skipped its construction. With this
     # option, temporaries inside that expression end before the loop, as in C++20.
     add_compile_options(-fno-range-for-ext-temps)
+    add_link_options(-fno-link-libatomic) # The mold of Debian 13 cannot read the script that would add it.
 endif()
 
 execute_process(COMMAND ${gcc} -print-file-name=libstdc++.so OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE)
