@@ -76,6 +76,14 @@ void ExpiryChecker::checkTime(const SimulatedNode &node, const Record &record, b
                                 + WriteChecker::toText(record) + ' ' + seconds(due - m_timeline.now()) + " too early");
 }
 
+void ExpiryChecker::noteCopies(const CutOffChecker::Nodes &running)
+{
+    for (const SimulatedNode *node : running) {
+        if (std::ranges::count(running, node->id(), &SimulatedNode::id) > 1)
+            m_confusedUntil = m_timeline.now() + 2 * accuracy; // The copy may last until the next round.
+    }
+}
+
 void ExpiryChecker::check(const SimulatedNode &node)
 {
     m_keepAlives.check(node);
@@ -85,7 +93,8 @@ void ExpiryChecker::check(const SimulatedNode &node)
     if (!node.gossip().isReady() || now - node.healthySince() <= Liveness::recoveryUs + accuracy)
         return;
     // Liveness notices a second later that other nodes were up before this one.
-    const VirtualTime upSince = std::max(node.upSince(), std::exchange(m_upSince[node.number()], node.upSince()));
+    const VirtualTime known = std::max(node.upSince(), std::exchange(m_upSince[node.number()], node.upSince()));
+    const VirtualTime upSince = now <= m_confusedUntil ? node.startedAt() : known;
     if (now - m_cutOffs.heldAt(node) <= accuracy)
         return;
     for (const auto &service : node.store().services({}).services) {

@@ -43,6 +43,8 @@ public:
     void reaped(const SimulatedNode &node, const Record &host); ///< A node is about to delete a host.
     /// Checks whether a node considers hosts alive that should be dead.
     void check(const SimulatedNode &node);
+    /// Call it before each round of check(), with the nodes that are up.
+    void noteCopies(const CutOffChecker::Nodes &running);
 
 private:
     struct Host {
@@ -60,6 +62,7 @@ private:
     KeepAliveChecker m_keepAlives{m_timeline, m_writeChecker};
     Clocks m_clocks = Clocks::Right;
     bool m_isFlawless = false;
+    VirtualTime m_confusedUntil = 0; ///< Until then, a node may take a copy's start for that of the member.
     std::map<quint64, Host> m_hosts; ///< Hosts with a ttl, by the fingerprint of their record.
     std::map<int, VirtualTime> m_upSince; ///< SimulatedNode::upSince() at the last check(), by node.
     std::map<int, qint64> m_horizons; ///< ExpiryHorizon::untilUs, likewise.

@@ -215,6 +215,7 @@ private:
     /// Checks what clients must receive in time.
     void watchClients()
     {
+        m_cluster.deaths().noteCopies(m_cluster.live());
         for (const SimulatedNode *node : m_cluster.live())
             m_cluster.deaths().check(*node);
         m_clients.check();
