@@ -9,3 +9,7 @@ nesoi_options(nesoi-common)
 target_include_directories(nesoi-common PUBLIC ${PROJECT_SOURCE_DIR}/core)
 target_include_directories(nesoi-common SYSTEM PRIVATE ${NESOI_YAML_INCLUDE} ${NESOI_TOML_INCLUDE} ${DTL_INCLUDE_DIR})
 target_link_libraries(nesoi-common PRIVATE yaml) # By its name, so that -static picks the archive.
+
+# itemchanges.cpp says why dtl needs this.
+target_compile_options(nesoi-common PRIVATE
+    "$<$<CXX_COMPILER_ID:Clang>:-fdelayed-template-parsing;-Wno-delayed-template-parsing-in-cxx20>")
