@@ -60,8 +60,11 @@ bool DeliveredFile::exists() const
 
 bool DeliveredFile::allowsStartWithLastFile() const
 {
-    const bool hasLast = m_folder ? content() && !isMixed() : recordedFormat(m_path).has_value();
-    return (isOutOfSpace() || target().writeError() == EROFS) && m_options.hasProgram() && hasLast;
+    if (!m_options.hasProgram())
+        return false;
+    if (m_folder) // Its paths come with the version, so any write can fail although the command line is right.
+        return content() && exists() && !m_options.keepsEdits;
+    return (isOutOfSpace() || target().writeError() == EROFS) && recordedFormat(m_path);
 }
 
 std::string DeliveredFile::position() const

@@ -194,9 +194,22 @@ class Ownership(FolderTest):
         self.deliver(ONE)
         self.shell("printf mine >conf/sites/mine; printf mine >conf/plain")
         before = tree(self.conf)
-        self.assertIn("a folder with other files", self.deliver({"a.conf": "2", "sites": "2"}, code=1))
-        self.assertIn("must be a folder", self.deliver({"a.conf": "2", "plain/file": "2"}, code=1))
+        for options in "", "--verify-in-place ./verify", "--fallback 600 --on-change restart":
+            self.assertIn("a folder with other files", self.deliver({"a.conf": "2", "sites": "2"}, options))
+            self.assertIn("must be a folder", self.deliver({"a.conf": "2", "plain/file": "2"}, options))
         self.assertEqual(tree(self.conf), before)
+        self.await_loads(ONE, *[before] * 6)
+
+    def test_a_program_starts_with_its_last_version_and_gets_the_new_one_when_the_way_is_free(self):
+        self.shell("mkdir conf; printf mine >conf/more")
+        self.deliver(TWO, code=1)  # There is no last version yet.
+        self.deliver(ONE)
+        version = self.store(TWO)
+        self.start(f"{RUN} --srv shop/web1 --on-change restart -- sh -c './load && exec sleep 600'")
+        self.await_refusal(version, "write")
+        self.await_loads(*[ONE | {"more": "mine"}] * 2)
+        (self.conf / "more").unlink()
+        self.await_loads(*[ONE | {"more": "mine"}] * 2, TWO)
 
     def test_no_link_leads_out_of_the_folder(self):
         self.start_sidecar(files=ONE)
@@ -228,7 +241,7 @@ class Ownership(FolderTest):
             self.assertEqual(tree(self.conf), files | others)
         owners = {"sites/b.conf": "another application", "single": "--app single", "rendered": "--template"}
         for path, owner in owners.items():
-            self.assertIn(f"it belongs to {owner}", self.deliver({path: "x"}, options, 1))
+            self.assertIn(f"it belongs to {owner}", self.deliver({path: "x"}, options))
         self.assertEqual(tree(self.conf), TWO | others)
 
     def test_a_renamed_application_takes_the_files_over_with_their_originals(self):
@@ -320,9 +333,10 @@ class Permissions(FolderTest):
     def test_nesoi_without_root_keeps_the_owner_of_a_file_that_it_can_write(self):
         self.shell(f"install -d -o {USER} conf; echo old | install -m664 -g {GROUP} /dev/stdin conf/was")
         (self.folder / "token").chmod(0o644)
-        for files, code, text in ({"was": "new"}, 0, "new"), (self.files, 1, "new"), ({"z": "z"}, 0, "old\n"):
+        for files, text in ({"was": "new"}, "new"), (self.files, "new"), ({"z": "z"}, "old\n"):
             self.store(files)
-            self.shell(f"{AS_USER} {RUN} -- true", code)
+            log = self.shell(f"{AS_USER} {RUN} -- true").stderr
+            self.assertEqual("cannot get a secret" in log, files == self.files, log)
             self.assertEqual((tree(self.conf)["was"], self.modes("was")), (text, [(0, GROUP, 0o664)]))
 
     def test_without_a_place_for_the_original_the_version_is_refused(self):
