@@ -13,6 +13,10 @@
 namespace nesoi::client
 {
 
+/// The private subfolder of a folder that `nesoi run` writes. NAME.files has the FolderContent of an application, and
+/// NAME.next the one that is being written.
+inline constexpr const char *folderStoreName = ".nesoi-folder";
+
 /// What Configuration::bytes say about a folder: its entries, and two members whose keys are no valid paths. So each
 /// copy of these bytes knows which files must stay private.
 struct FolderContent {

@@ -3,6 +3,7 @@
 
 #include "base/localfolder.h"
 
+#include "base/foldercontent.h"
 #include "base/output.h"
 #include "base/regularfile.h"
 #include "base/workingtree.h"
@@ -60,6 +61,7 @@ struct FolderWalk {
     /// These two return an error that ends the walk. prefix: empty, or a path inside `top` with a slash at its end.
     std::optional<Error> addFolder(const std::string &prefix, const std::filesystem::path &target);
     std::optional<Error> addEntry(const std::string &path);
+    void refuseDeliveredSecrets(const std::string &prefix);
 
     std::optional<Error> addFault(const std::string &path, const std::string &fault)
     {
@@ -85,6 +87,8 @@ std::optional<Error> FolderWalk::addFolder(const std::string &prefix, const std:
     }
     if (error)
         return addFault(prefix, error.message() + '.');
+    if (names.contains(folderStoreName))
+        refuseDeliveredSecrets(prefix);
     const std::size_t earlierFiles = files.size();
     openFolders.insert(target);
     for (const std::string &name : names) {
@@ -132,6 +136,32 @@ std::optional<Error> FolderWalk::addEntry(const std::string &path)
         return excess(std::to_string(maxFileDocumentBytes >> 20U) + " MiB, of which " + path + " has "
                       + std::to_string(size) + " bytes");
     return std::nullopt;
+}
+
+/// In a folder of `nesoi run`, values have replaced the references to secrets. They must be neither stored nor shown.
+void FolderWalk::refuseDeliveredSecrets(const std::string &prefix)
+{
+    const std::string store = prefix + folderStoreName;
+    const std::string unreadable = "This cannot be read, so it is not known which files have the value of a secret. "
+                                   "Run the command as the user of nesoi run.";
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry(top / store, error), end; !error && entry != end;
+         entry.increment(error)) {
+        if (entry->path().extension() != ".files" && entry->path().extension() != ".next")
+            continue;
+        const auto version = readInWorkingTree(entry->path(), workingTree, maxBodyBytes);
+        if (!version) {
+            addFault(store, unreadable);
+            return;
+        }
+        const FolderContent content = FolderContent::parse(*version).value_or(FolderContent());
+        for (const std::string &path : content.secrets)
+            addFault(prefix + path,
+                     "nesoi run has put the value of a secret here. Change a copy from `nesoi get /app/NAME/config "
+                     "--into FOLDER` instead, or store single files without secrets.");
+    }
+    if (error)
+        addFault(store, unreadable);
 }
 
 /// Returns errno, or 0.

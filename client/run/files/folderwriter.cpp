@@ -55,7 +55,7 @@ FolderWriter::FolderWriter(const RunOptions::Application &application, const Run
     , m_memory(std::move(memory))
     , m_name(application.name)
     , m_root(withoutEndSlash(resolvedTargetOf(application.file)))
-    , m_store(m_root.at(storeName))
+    , m_store(m_root.at(folderStoreName))
     , m_checksumEntry("written", {absolutePathOf(withoutEndSlash(application.file)), m_name}) // A link may be switched.
 {
     for (const RunOptions::Application &other : options.applications)
@@ -115,7 +115,7 @@ void FolderWriter::restoreNotes()
         if (note.exists() || !entry.exists() || isEdited(path))
             continue;
         if (hadOriginal && m_bytes.empty())
-            log("Warning: The original of " + entry.path().string() + " was lost with " + storeName
+            log("Warning: The original of " + entry.path().string() + " was lost with " + folderStoreName
                 + ", so its present content takes that place.");
         else if (!hadOriginal && note.makeLink(startOfNote(m_name, false) + path))
             m_notes[path] = false;
@@ -131,7 +131,7 @@ std::optional<FolderContent> FolderWriter::read() const
 {
     FolderContent content{written().files, written().secrets};
     if (m_isStoreReplaced)
-        content.edits[storeName] = std::nullopt;
+        content.edits[folderStoreName] = std::nullopt;
     std::size_t spareBytes = maxForeignBytes;
     bool hasAny = false;
     for (const auto &[path, file] : content.files) {
@@ -233,7 +233,7 @@ bool FolderWriter::write(const std::string &bytes, Overwrite overwrite)
     if (!m_lock) {
         if (!create())
             return false;
-        m_store = m_root.at(storeName);
+        m_store = m_root.at(folderStoreName);
         if (!m_store.makePrivateFolder() && errno != EEXIST)
             return fail(m_store);
         load();

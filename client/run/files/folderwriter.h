@@ -25,7 +25,6 @@ namespace nesoi::client
 class FolderWriter
 {
 public:
-    static constexpr const char *storeName = ".nesoi-folder";
     /// Whether something was there before, by the paths that are taken over
     using Notes = std::map<std::string, bool>;
 

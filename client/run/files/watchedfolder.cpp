@@ -4,15 +4,32 @@
 #include "run/files/watchedfolder.h"
 #include "base/output.h"
 #include "base/temporaryfile.h"
+#include "common/text/names.h"
 
 #include <malloc.h>
 
 #include <cstdlib>
 #include <ctime>
+#include <ranges>
 #include <utility>
 
 namespace nesoi::client
 {
+
+namespace
+{
+
+/// found: nothing if no file is left.
+void warnOfEdits(const std::string &folder, const std::optional<FolderContent> &found)
+{
+    const std::vector<std::string> paths
+        = found ? std::ranges::to<std::vector>(std::views::keys(found->edits)) : std::vector<std::string>{"each file"};
+    log("Warning: In " + folder + ", " + listOf(paths) + (paths.size() == 1 ? " was" : " were")
+        + " edited or deleted outside nesoi. The application's files are restored before the next start or reload that "
+          "nesoi causes, and when nesoi is restarted. To keep an edit, store that file in Nesoi.");
+}
+
+} // namespace
 
 WatchedFolder::WatchedFolder(EventLoop &loop, const RunOptions::Application &application, const RunOptions &options)
     : m_application(application)
@@ -51,9 +68,7 @@ bool WatchedFolder::compare()
         const Content before = std::exchange(m_found, found ? Content(found->print()) : std::nullopt);
         const bool hadEdit = std::exchange(m_hasEdit, found ? !found->edits.empty() : m_expected.has_value());
         if (m_hasEdit && (!hadEdit || m_found != before) && !writer.isMixed())
-            log("Warning: In " + m_application.file + ", " + (found ? found->edits.rbegin()->first : "each file")
-                + " was edited or deleted outside nesoi. It is restored before the next start or reload that nesoi "
-                  "causes, and when nesoi is restarted. To keep an edit, store it in Nesoi.");
+            warnOfEdits(m_application.file, found);
         noteState(writer);
         m_stamp = now;
     }
@@ -71,7 +86,7 @@ std::string WatchedFolder::stamp() const
         return std::abs(std::time(nullptr) - status.st_ctime) > 2;
     };
     const auto addFile = [&add](const auto &file) { return add(file.first); };
-    return add(FolderWriter::storeName) && std::ranges::all_of(m_memory.written.files, addFile) ? text : std::string();
+    return add(folderStoreName) && std::ranges::all_of(m_memory.written.files, addFile) ? text : std::string();
 }
 
 WatchedPath::Content WatchedFolder::read() const

@@ -120,6 +120,27 @@ class Changes(FolderTest):
         self.shell(f"printf mine >conf/a.conf; rm conf/same.conf; {RUN} {OFFLINE} -- ./load; {RUN} -- ./load")
         self.await_loads(ONE, {"a.conf": "mine", "sites/old.conf": "1"}, ONE)
 
+    def test_the_warning_names_all_edited_files(self):
+        self.deliver(ONE)
+        self.shell("printf mine >conf/a.conf; rm conf/same.conf")
+        self.assertIn("a.conf, same.conf were edited or deleted", self.deliver(ONE))
+
+    def test_a_delivered_folder_is_stored_or_compared_only_if_it_has_no_secret(self):
+        self.put_secret(KEY)
+        token = f"NESOI_TOKEN={self.node.token} NESOI_TOKEN_FILE="
+        self.deliver(ONE)
+        self.shell(f"printf 2 >conf/a.conf; {token} nesoi put {SHOP}/config conf")
+        self.deliver({"a.conf": "1", "db.yaml": "dsn: nesoi-secret(db)"})
+        before = self.node.get(SHOP)
+        self.shell("mkdir base; cp -a conf base/shop")
+        (self.folder / "nesoi.toml").write_text('[environments.a]\nfolders = ["base"]\nfolder-apps = ["shop"]\n')
+        for command in (f"put {SHOP}/config conf", f"put {SHOP}/config base", f"rollout {SHOP} conf",
+                        f"diff {SHOP} conf", "apply --environment a"):
+            result = self.shell(f"! {token} nesoi {command}")
+            self.assertIn("db.yaml: nesoi run has put the value of a secret here", result.stderr)
+            self.assertNotIn(KEY, result.stdout + result.stderr)
+        self.assertEqual(self.node.get(SHOP), before)
+
 
 class ReplacedFolders(FolderTest):
     """A backup or a deployment replaces the folder with its hidden files, while the instance runs."""
@@ -338,6 +359,12 @@ class Permissions(FolderTest):
             log = self.shell(f"{AS_USER} {RUN} -- true").stderr
             self.assertEqual("cannot get a secret" in log, files == self.files, log)
             self.assertEqual((tree(self.conf)["was"], self.modes("was")), (text, [(0, GROUP, 0o664)]))
+
+    def test_a_user_who_cannot_tell_which_files_have_secrets_stores_none(self):
+        self.shell(f"install -d -g {GROUP} conf; chmod 644 token")
+        self.deliver(self.files)
+        refusal = self.shell(f"{AS_USER} nesoi put {SHOP}/config conf", 2).stderr
+        self.assertIn(".nesoi-folder: This cannot be read", refusal)
 
     def test_without_a_place_for_the_original_the_version_is_refused(self):
         self.shell("mkdir -m755 conf; printf old >conf/was; chmod 666 conf/was token")
