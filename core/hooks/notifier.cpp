@@ -67,6 +67,17 @@ bool isDue(const ParsedHook &hook, const Checkpoint *last, quint64 state)
     return !isSameRegistration && hook.registration.seen != state;
 }
 
+/// Returns whether the Store has a change of a web-hook's subject that was committed after the web-hook.
+bool hasLaterChange(const Store &store, const Record &hook)
+{
+    const auto isLater = [&hook](const RecordPointer &record) {
+        return record && record->sequence > hook.sequence && record->changedAt > hook.time; // Not a mere refresh
+    };
+    const ResourcePath subject = hook.path().subject();
+    return subject.kind() == Kind::Service ? std::ranges::any_of(store.members(subject, {}).records, isLater)
+                                           : isLater(store.findIncludingTombstone(subject));
+}
+
 /// Returns whether a message for people is pending. Then each change is added to it, so that none is unknown.
 bool isCollectingNotes(const ParsedHook &hook, const NotificationQueue &queue)
 {
@@ -234,11 +245,20 @@ void Notifier::hookChanged(const Change &change, MonotonicMs now)
             m_hooksOfRefreshes.insert(path.text());
         if (isLive(change.before) && isSentElsewhere(parseHook(change.before->body()), parsed.registration))
             m_queue.remove(path); // Failures of the previous receiver do not count.
-        // A chat that is new and was registered here has missed nothing. The Store may already have later changes, but
-        // their commits follow, so they must not be reported as unknown.
-        if (!parsed.registration.chat || isLive(change.before) || hook.author != m_author)
+        if (isLive(change.before) || hook.author != m_author || !canWaitForCommits(parsed))
             notifyIfDue(parsed, now);
     }
+}
+
+/// Returns whether the commits that follow are enough for a web-hook that was just created on this node. The Store may
+/// already have their changes, which must be reported neither twice nor as unknown. A chat has missed nothing.
+bool Notifier::canWaitForCommits(const ParsedHook &hook) const
+{
+    if (hook.registration.chat)
+        return true;
+    if (hook.registration.seen == stateOf(hook)) // Only an earlier web-hook of this name can be due.
+        return !m_checkpoints.find(hook.record.path());
+    return hasLaterChange(m_store, hook.record);
 }
 
 void Notifier::expired(const Record &host, MonotonicMs now)

@@ -96,6 +96,7 @@ public:
 private:
     void changed(const Change &change, bool isRevived, MonotonicMs now);
     void hookChanged(const Change &change, MonotonicMs now);
+    [[nodiscard]] bool canWaitForCommits(const ParsedHook &hook) const;
     [[nodiscard]] bool wantsRefreshesOf(const Record &host) const;
     void expired(const Record &host, MonotonicMs now);
     void notifyIfDue(const ParsedHook &hook, MonotonicMs now);

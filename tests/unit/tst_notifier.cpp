@@ -312,6 +312,34 @@ private Q_SLOTS:
         QCOMPARE(node.deliver(), 0);
     }
 
+    void aChangeRightAfterTheRegistrationIsSentOnce()
+    {
+        for (const auto &[hook, path] : {std::pair(appHook, app), {serviceHook, host}}) {
+            TestNode node(ann);
+            node.notifier.becomeLeader(node.now);
+            TestNode writer(ann); // Both records are in the Store before the first commit is processed.
+            const Change registration = node.store.apply(writer.registerHook(hook));
+            const Change change = node.store.apply(writer.write(path));
+            node.notifier.committed({.changes = {registration}}, node.now);
+            QCOMPARE(node.deliver(), 0);
+            node.notifier.committed({.changes = {change}}, node.now);
+            QCOMPARE(node.deliver(), 1);
+        }
+    }
+
+    /// An import can change a service and add its hook.
+    void aRefreshDoesNotHideWhatANewHookHasMissed()
+    {
+        TestNode node(ann);
+        node.notifier.becomeLeader(node.now);
+        TestNode writer(ann);
+        node.store.apply(writer.write(host));
+        const Change registration = node.store.apply(writer.registerHook(serviceHook, quint64(0)));
+        node.store.apply(writer.refresh(host));
+        node.notifier.committed({.changes = {registration}}, node.now);
+        QCOMPARE(node.deliver(), 1);
+    }
+
     /// Its client has seen the current state. But then this leader, which did not have it yet, notified the receiver.
     void aHookThatWasNotifiedOfAnOldStateAfterItsRegistrationIsNotifiedAgain()
     {
