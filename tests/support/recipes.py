@@ -130,9 +130,10 @@ class RecipeTest(ClientTest):
         return nodes
 
     def await_members(self, nodes: list[Node]) -> None:
+        """A member counts for copies only once its release is known, which can be after its first heartbeat."""
         for node in nodes:
-            eventually("the nodes know each other",
-                       lambda: [one["state"] for one in node.get("/cluster")["members"]] == ["alive"] * 3)
+            eventually("the nodes know each other", lambda: [
+                one["state"] for one in node.get("/cluster")["members"] if one["version"]] == ["alive"] * 3)
 
     def set_hosts(self, nodes: list[Node], service: str, hosts: Mapping[str, dict]) -> None:
         """Makes these the only hosts of a service, and waits until the nodes have them."""
