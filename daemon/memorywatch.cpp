@@ -99,10 +99,8 @@ MemoryUse MemoryWatch::measure()
     m_nextMeasurement.setRemainingTime(std::chrono::milliseconds(10));
 
     commitMemoryOnDemand(); // The limit may be new.
-    if (m_use.used > m_use.limit / 2 && m_nextRelease.hasExpired()) {
-        releaseFreedMemory();
-        m_nextRelease.setRemainingTime(std::chrono::milliseconds(200));
-    }
+    if (m_use.used > m_use.limit / 2)
+        releaseIfDue();
     const ProcessStatus status(m_status);
     const qint64 used = status.bytes("RssAnon:"); // The kernel can drop the pages of files, so they do not count.
     qint64 limit = std::max({memoryLeftByUlimits(status), used, qint64(1)});
@@ -124,6 +122,21 @@ MemoryUse MemoryWatch::measureForRequests()
     MemoryUse use = measure();
     use.used += m_gaps / 2;
     return use;
+}
+
+void MemoryWatch::discountFreedMemory()
+{
+    const std::lock_guard lock(m_mutex);
+    releaseIfDue();
+    m_nextMeasurement = {};
+}
+
+void MemoryWatch::releaseIfDue()
+{
+    if (!m_nextRelease.hasExpired())
+        return;
+    releaseFreedMemory();
+    m_nextRelease.setRemainingTime(std::chrono::milliseconds(200));
 }
 
 void MemoryWatch::warn() const

@@ -35,9 +35,12 @@ public:
     [[nodiscard]] MemoryUse measure();
     /// The same for large allocations. Under a ulimit, they fit only into some of the gaps that freed memory has left.
     [[nodiscard]] MemoryUse measureForRequests();
+    /// Makes the allocator return what is freed from now on, and drops the last result, which may show a past peak.
+    void discountFreedMemory();
 
 private:
     void readSlowValues();
+    void releaseIfDue();
     void warn() const;
 
     const Store &m_store;

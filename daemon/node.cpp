@@ -578,7 +578,8 @@ Result<quint16, QString> Node::start()
         return *error;
     if (const auto error = d->data.open(d->options, *keys))
         return *error;
-    d->port.budget.memory.limitBy([this] { return d->data.memory.measureForRequests(); });
+    d->port.budget.memory.limitBy([this] { return d->data.memory.measureForRequests(); },
+                                  [this] { d->data.memory.discountFreedMemory(); });
     // The lock of the data file also guards the marker of the audit log.
     if (const auto error = d->port.audit ? d->port.audit->start(d->data.memory.measure().limit) : std::nullopt)
         return *error;

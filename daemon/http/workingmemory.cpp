@@ -8,6 +8,12 @@
 namespace nesoi
 {
 
+void WorkingMemory::limitBy(std::function<MemoryUse()> measure, std::function<void()> discountFreed)
+{
+    m_measure = std::move(measure);
+    m_discountFreed = std::move(discountFreed);
+}
+
 std::optional<Problem> WorkingMemory::runWith(qint64 bytes, const std::function<void()> &work)
 {
     MemoryReservation reservation(*this);
@@ -22,7 +28,13 @@ std::optional<Problem> WorkingMemory::runWith(qint64 bytes, const std::function<
 
 bool WorkingMemory::take(qint64 bytes)
 {
-    const qint64 room = m_measure().roomForRequests();
+    MemoryUse use = m_measure();
+    // The allocator must know of large work beforehand. Otherwise an idle thread keeps all that the work frees.
+    if (m_reserved + bytes > std::min(use.roomForRequests(), use.limit / 16)) {
+        m_discountFreed();
+        use = m_measure();
+    }
+    const qint64 room = use.roomForRequests();
     qint64 reserved = m_reserved;
     while (bytes <= room - reserved) {
         if (m_reserved.compare_exchange_weak(reserved, reserved + bytes))

@@ -22,7 +22,8 @@ class WorkingMemory : public MemoryGrant
 {
 public:
     /// Call it before the first reservation. Without it, the memory has no limit.
-    void limitBy(std::function<MemoryUse()> measure) { m_measure = std::move(measure); }
+    /// discountFreed: keeps freed memory out of the next measurements; called before large work, and before a refusal.
+    void limitBy(std::function<MemoryUse()> measure, std::function<void()> discountFreed);
     [[nodiscard]] qint64 limit() const { return m_measure().limit; } ///< Of the whole node, for the sizes of caches
 
     /// Returns whether the node should take on nothing that it can avoid, such as more connections.
@@ -37,6 +38,7 @@ private:
     [[nodiscard]] bool take(qint64 bytes);
 
     std::function<MemoryUse()> m_measure = [] { return MemoryUse(); };
+    std::function<void()> m_discountFreed = [] {};
     std::atomic<qint64> m_reserved = 0;
     std::recursive_mutex m_turn; ///< For the memory that is set aside for parsing a stored resource
 };

@@ -247,6 +247,13 @@ class ControlGroup(MemoryTest):
         eventually("the status warns", lambda: self.warnings(self.node))
         self.assertIn("is slowed down beyond that limit (MemoryHigh=)", self.node.log())
 
+    def test_the_memory_of_a_large_request_is_free_for_the_next_one(self) -> None:
+        before = memory_of(self.node, "RssAnon")
+        copies = f"a: &a [{'0,' * 560}0]\nb: [{'*a,' * 560}0]\n"
+        self.send(507, self.node, "PUT", "/app/shop/config?format=yaml", copies)
+        self.assertGreater(memory_of(self.node, "VmHWM") - before, 50 * MIB)
+        eventually("the node has returned it", lambda: memory_of(self.node, "RssAnon") - before < 15 * MIB)
+
     def test_a_file_is_refused_before_it_is_parsed(self) -> None:
         values = "[" + "0," * 500_000 + "0]"
         copies = f"a: &a [{'0,' * 560}0]\nb: [{'*a,' * 560}0]\n"
