@@ -114,6 +114,15 @@ class Reviewing(ClientTest):
         self.node.request("DELETE", WEB)
         self.assertIn('(document) for: removed {"eu":{"db.yaml":"***"}}', self.last_change())
 
+    def test_each_text_in_a_subfolder_for_secrets_is_masked(self):
+        for number in 1, 2:
+            self.store({"secrets/db": f"HIDE{number}", "run/credentials/a/b": f"HIDE{number}",
+                        "secrets/a.yaml": f"max: {number}\n", "no-secrets/db": str(number)})
+        self.assertEqual(self.last_change(), [
+            'no-secrets/db: "1" → "2"', "run/credentials/a/b: *** → *** (a secret differs)",
+            "secrets/a.yaml: max: 1 → 2", "secrets/db: *** → *** (a secret differs)"])
+        self.assertEqual(len(self.hits("hide")), 2)
+
     def test_a_schema_marks_a_file_or_a_key_in_it(self):
         hidden = {"writeOnly": True}
         schema = {"properties": {"pin.conf": hidden, "a.yaml": {"properties": {"pin": hidden}}}}

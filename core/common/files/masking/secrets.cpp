@@ -325,6 +325,14 @@ void findByPlace(Secrets &secrets, const ConfigValue &config, const std::vector<
     }
 }
 
+/// Docker and systemd pass each secret as a file with any name, in one of these subfolders.
+bool isSecretPath(std::string_view path)
+{
+    const std::string fromTop = '/' + std::string(path);
+    return isSecretName(path.substr(path.rfind('/') + 1)) || fromTop.contains("/secrets/")
+        || fromTop.contains("/credentials/");
+}
+
 } // namespace
 
 bool hasOnlyReferences(const ConfigValue &value)
@@ -360,8 +368,7 @@ void Secrets::findInConfig(const ConfigValue &config, std::span<const ConfigValu
                            std::string_view application, std::string_view path)
 {
     findByName(config);
-    if (config.type == ConfigValue::Type::String
-        && (isSecretName(application) || isSecretName(path.substr(path.rfind('/') + 1))))
+    if (config.type == ConfigValue::Type::String && (isSecretName(application) || isSecretPath(path)))
         add(config);
     for (const ConfigValue &schema : schemas) {
         for (const ConfigValue *value : findWriteOnlyValues(config, schema, path))

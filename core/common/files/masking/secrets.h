@@ -36,7 +36,7 @@ class Secrets
 public:
     /// Finds the secrets of a configuration: by their names, and by `writeOnly` in its JSON Schemas.
     /// application: its name. If that is a secret name, a configuration that is a string is a secret.
-    /// path: if the configuration is a file of a folder. The file's name counts like that of the application.
+    /// path: if the configuration is a file of a folder. It can make a string a secret, too.
     void findInConfig(const ConfigValue &config, std::span<const ConfigValue> schemas = {},
                       std::string_view application = {}, std::string_view path = {});
     /// Finds the secrets of an application: in its configuration, in the patches of `for`, and in its other members.
