@@ -7769,8 +7769,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Prüfen Sie den Datenträger und die Berechtigungen auf diesem Host, und rollen Sie die Änderung erneut aus.</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
-        <translation>Das nächste Neuladen oder der nächste Neustart verwirft die Bearbeitung. Speichern Sie sie deshalb vorher in Nesoi. Wenn das Programm seine Datei selbst umschreibt, verwenden Sie --keep-edits.</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
+        <translation>Das nächste Neuladen oder der nächste Neustart verwirft die Bearbeitung. Speichern Sie sie deshalb vorher in Nesoi. Wenn das Programm seine Datei selbst umschreibt, verwenden Sie --keep-edits. Eine bearbeitete Datei, die nicht mehr zu einem Ordner gehört, bleibt bestehen, bis Sie sie löschen.</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

@@ -7769,8 +7769,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Compruebe el disco y los permisos de ese host, y vuelva a desplegar el cambio.</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
-        <translation>La próxima recarga o el próximo reinicio descarta la edición, así que guárdela antes en Nesoi. Si el programa reescribe su propio archivo, use --keep-edits.</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
+        <translation>La próxima recarga o el próximo reinicio descarta la edición, así que guárdela antes en Nesoi. Si el programa reescribe su propio archivo, use --keep-edits. Un archivo editado que ya no forma parte de una carpeta permanece hasta que lo elimine.</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

@@ -7769,8 +7769,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Vérifiez le disque et les autorisations sur cet hôte, puis redéployez la modification.</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
-        <translation>Le prochain rechargement ou redémarrage annule la modification. Enregistrez-la donc d’abord dans Nesoi. Si le programme réécrit son propre fichier, utilisez --keep-edits.</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
+        <translation>Le prochain rechargement ou redémarrage annule la modification. Enregistrez-la donc d’abord dans Nesoi. Si le programme réécrit son propre fichier, utilisez --keep-edits. Un fichier modifié qui ne fait plus partie d’un dossier reste en place jusqu’à ce que vous le supprimiez.</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

@@ -7665,8 +7665,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>そのホストのディスクと権限を確認して、もう一度ロールアウトしてください。</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
-        <translation>次の再読み込みまたは再起動で編集内容は破棄されるため、先に Nesoi に保存してください。プログラムが自身のファイルを書き換える場合は、--keep-edits を使用してください。</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
+        <translation>次の再読み込みまたは再起動で編集内容は破棄されるため、先に Nesoi に保存してください。プログラムが自身のファイルを書き換える場合は、--keep-edits を使用してください。フォルダーから外された編集済みのファイルは、削除するまで残ります。</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

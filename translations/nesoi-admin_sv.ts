@@ -7769,8 +7769,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Kontrollera disken och behörigheterna på den värden och rulla ut ändringen igen.</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
-        <translation>Nästa omladdning eller omstart tar bort redigeringen, så spara den i Nesoi först. Om programmet skriver om sin egen fil, använd --keep-edits.</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
+        <translation>Nästa omladdning eller omstart tar bort redigeringen, så spara den i Nesoi först. Om programmet skriver om sin egen fil, använd --keep-edits. En redigerad fil som inte längre ingår i en mapp ligger kvar tills du tar bort den.</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

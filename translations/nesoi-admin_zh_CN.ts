@@ -7665,8 +7665,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>请检查该主机上的磁盘和权限，然后重新发布此更改。</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits.</source>
-        <translation>下次重新加载或重启会丢弃此编辑，请先将其保存到 Nesoi。如果程序会改写自己的文件，请使用 --keep-edits。</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
+        <translation>下次重新加载或重启会丢弃此编辑，请先将其保存到 Nesoi。如果程序会改写自己的文件，请使用 --keep-edits。已从文件夹中移出的已编辑文件会一直保留，直到您将其删除。</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

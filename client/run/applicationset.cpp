@@ -225,6 +225,9 @@ HostNotes ApplicationSet::notes() const
         }
         if (watch.file().hasKnownEdit())
             edited = abbreviate(watch.path());
+        if (watch.file().hasStrayFile())
+            notes.conditions[FileEdited] = "An edited file has left " + abbreviate(watch.path())
+                + ", but the program may still read it. The instance's log names it.";
     }
     if (std::ranges::any_of(m_files, &DeliveredFile::hasKnownEdit))
         notes.conditions[FileEdited] = "The file of " + edited + " was edited or deleted outside nesoi.";

@@ -109,7 +109,8 @@ constexpr auto statusTable = [] {
          "See nesoi instances {path}. The logs of these instances say what the template lacks."},
         {FileEdited, "A file was edited or deleted on {count} of {instances} instances.",
          "See nesoi instances {path}. The next reload or restart of the instance discards the edit, so store it in "
-         "Nesoi first. If the program rewrites its own file, give the instance the option --keep-edits."},
+         "Nesoi first. If the program rewrites its own file, give the instance the option --keep-edits. An edited "
+         "file that has left a folder stays until you delete it."},
         {HealthFlapping, "{count} of {instances} instances keep failing and coming back.", unhealthyAdvice},
         {InstancesWaiting, "Instances are listed, but still wait for an application: {count}.", unhealthyAdvice},
         {ServiceGone, "The last host of the service has gone.",

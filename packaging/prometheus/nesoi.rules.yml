@@ -326,7 +326,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Services with an edited or deleted file in {{ $labels.job }}: {{ $value }}."
-          description: Run nesoi status. The next reload or restart discards the edit, so store it in Nesoi, or use --keep-edits.
+          description: Run nesoi status. The next reload or restart discards the edit, so store it in Nesoi, or use --keep-edits. Delete an edited file that has left a folder.
 
       - alert: NesoiHealthFlapping
         expr: max by (job, cluster) (nesoi_status_entries{type="health-flapping"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0

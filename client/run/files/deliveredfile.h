@@ -36,6 +36,7 @@ public:
     [[nodiscard]] bool isFolder() const { return m_folder.has_value(); }
     /// Returns whether a folder has files of two versions, which the program must not get. Each access tries a repair.
     [[nodiscard]] bool isMixed() const { return m_folder && m_folder->isMixed(); }
+    [[nodiscard]] bool hasStrayFile() const { return m_folder && m_folder->hasStrayFile(); }
     /// Returns whether there is something that the program can read, whatever it contains.
     [[nodiscard]] bool exists() const;
 

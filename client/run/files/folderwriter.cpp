@@ -41,6 +41,19 @@ std::string startOfNote(const std::string &application, bool hadOriginal)
     return application + (hadOriginal ? " replaced " : " created ");
 }
 
+std::string startOfStrayNote(const std::string &application)
+{
+    return application + " left ";
+}
+
+/// Returns the path in a note that has this start.
+std::optional<std::string> pathInNote(const std::string &note, const std::string &start)
+{
+    if (!note.starts_with(start) || checkFolderPath(note.substr(start.size())))
+        return std::nullopt;
+    return note.substr(start.size());
+}
+
 /// Returns an empty text if there is no such note.
 std::string textOfNote(const std::filesystem::path &note)
 {
@@ -88,12 +101,14 @@ void FolderWriter::load()
     std::error_code error;
     for (std::filesystem::directory_iterator entry(m_store.path(), error), end; !error && entry != end;
          entry.increment(error)) {
-        const std::string note = entry->path().extension() == ".note" ? textOfNote(entry->path()) : "";
+        const std::filesystem::path extension = entry->path().extension();
+        const std::string note = extension == ".note" || extension == ".left" ? textOfNote(entry->path()) : "";
         for (const bool hadOriginal : {false, true}) {
-            const std::string start = startOfNote(m_name, hadOriginal);
-            if (note.starts_with(start) && !checkFolderPath(note.substr(start.size())))
-                m_notes[note.substr(start.size())] = hadOriginal;
+            if (const std::optional<std::string> path = pathInNote(note, startOfNote(m_name, hadOriginal)))
+                m_notes[*path] = hadOriginal;
         }
+        if (const std::optional<std::string> path = pathInNote(note, startOfStrayNote(m_name)))
+            m_strayFiles.insert(*path);
     }
 }
 
@@ -120,6 +135,22 @@ void FolderWriter::restoreNotes()
         else if (!hadOriginal && note.makeLink(startOfNote(m_name, false) + path))
             m_notes[path] = false;
     }
+}
+
+FolderWriter::StrayFiles FolderWriter::findStrayFiles()
+{
+    StrayFiles found;
+    for (const std::string &path : m_strayFiles) {
+        if (storeEntry(path, ".note").exists()) // The edit is an original for now, and may return.
+            continue;
+        const FolderEntry entry = m_root.at(path);
+        const FolderEntry note = storeEntry(path, ".left");
+        if (entry.exists() && !entry.isFolder())
+            found[path] = note.path();
+        else
+            std::ignore = note.remove();
+    }
+    return found;
 }
 
 FolderWriter::Memory FolderWriter::memory() const
@@ -310,7 +341,7 @@ bool FolderWriter::vacate(const std::string &path, const FolderContent &next, st
     if (!original.exists()) {
         const bool isCreated = !m_notes.at(path); // Otherwise the original has not left yet, or is back already.
         if (isCreated && isEdited(path))
-            log(entry.path().string() + " is no longer in /app/" + m_name + ". It stays, because it was edited.");
+            noteStrayFile(path);
         else if (isCreated && !entry.remove() && !entry.isFolder())
             return fail(entry);
         dropNote(path);
@@ -429,6 +460,15 @@ void FolderWriter::dropNote(const std::string &path)
 {
     if (m_notes.erase(path) > 0)
         std::ignore = storeEntry(path, ".note").remove();
+}
+
+/// A failure must not stop the write, which may be a rollback on a full disk.
+void FolderWriter::noteStrayFile(const std::string &path)
+{
+    const FolderEntry note = storeEntry(path, ".left");
+    if (note.remove() && note.makeLink(startOfStrayNote(m_name) + path))
+        m_strayFiles.insert(path);
+    log(m_root.at(path).path().string() + " is no longer in /app/" + m_name + ". It stays, because it was edited.");
 }
 
 /// Returns whether the path has something that no version has put there. A folder is no edit.

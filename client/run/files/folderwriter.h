@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -27,6 +28,7 @@ class FolderWriter
 public:
     /// Whether something was there before, by the paths that are taken over
     using Notes = std::map<std::string, bool>;
+    using StrayFiles = std::map<std::string, std::filesystem::path>;
 
     /// What an instance knows from its earlier accesses. It counts if a backup or a deployment has replaced the private
     /// subfolder since.
@@ -59,6 +61,10 @@ public:
     /// Undoes an interrupted write.
     bool repair();
 
+    /// Returns the files that have left the application but stay because of an edit, and the note that lists each.
+    /// Removes the notes of those that are gone.
+    [[nodiscard]] StrayFiles findStrayFiles();
+
     /// Returns what the next access should know.
     [[nodiscard]] Memory memory() const;
     [[nodiscard]] const std::optional<Error> &problem() const { return m_problem; }
@@ -77,6 +83,7 @@ private:
     [[nodiscard]] bool deliver(const std::string &path, const FolderContent &next, Overwrite overwrite);
     [[nodiscard]] bool claim(const std::string &path, bool mayStay);
     void dropNote(const std::string &path);
+    void noteStrayFile(const std::string &path);
     [[nodiscard]] bool isEdited(const std::string &path) const;
     void keepEdit(const std::string &path) const;
     [[nodiscard]] FolderEntry storeEntry(const std::string &path, const char *extension) const;
@@ -94,6 +101,7 @@ private:
     std::string m_bytes; ///< Of the last whole version
     std::vector<FolderContent> m_versions{1}; ///< That version, and then those that may have reached some files
     Notes m_notes;
+    std::set<std::string> m_strayFiles; ///< They may be gone, or taken over again.
     bool m_isMixed = false;
     bool m_isStoreReplaced = false;
     bool m_isUsable = true;

@@ -86,7 +86,9 @@ std::string WatchedFolder::stamp() const
         return std::abs(std::time(nullptr) - status.st_ctime) > 2;
     };
     const auto addFile = [&add](const auto &file) { return add(file.first); };
-    return add(folderStoreName) && std::ranges::all_of(m_memory.written.files, addFile) ? text : std::string();
+    const bool isSettled = add(folderStoreName) && std::ranges::all_of(m_memory.written.files, addFile)
+        && std::ranges::all_of(m_strayFiles, addFile);
+    return isSettled ? text : std::string();
 }
 
 WatchedPath::Content WatchedFolder::read() const
@@ -132,13 +134,20 @@ std::optional<Error> WatchedFolder::change(const Content &content, Overwrite ove
     return isWritten ? std::nullopt : writer.problem();
 }
 
-void WatchedFolder::noteState(const FolderWriter &writer)
+void WatchedFolder::noteState(FolderWriter &writer)
 {
     if (writer.isMixed() && !m_isMixed)
         log("Warning: " + m_application.file + " has files of two versions, so the program is neither started nor "
             + "reloaded until they are repaired. " + writer.problem().value_or(Error()).text);
     m_isMixed = writer.isMixed();
     m_memory = writer.memory();
+    const FolderWriter::StrayFiles known = std::exchange(m_strayFiles, writer.findStrayFiles());
+    for (const auto &[path, note] : m_strayFiles) {
+        if (!known.contains(path))
+            log("Warning: The program may still read the edited file " + path + " in " + m_application.file
+                + ", although it has left /app/" + m_application.name + ". Delete it. To keep it, delete "
+                + note.string() + " instead.");
+    }
     m_stamp.clear();
 }
 

@@ -39,10 +39,12 @@ public:
     [[nodiscard]] bool has(const std::string &bytes) const;
     /// Returns whether the last repair has failed, so that the files may be of two versions.
     [[nodiscard]] bool isMixed() const { return m_isMixed; }
+    /// Returns whether a file that has left the application is still there, because it was edited.
+    [[nodiscard]] bool hasStrayFile() const { return !m_strayFiles.empty(); }
 
 private:
     std::optional<Error> change(const Content &content, Overwrite overwrite);
-    void noteState(const FolderWriter &writer);
+    void noteState(FolderWriter &writer);
     [[nodiscard]] std::string stamp() const;
 
     const RunOptions::Application &m_application;
@@ -51,6 +53,7 @@ private:
     Content m_expected;
     Content m_found; ///< At the last comparison
     FolderWriter::Memory m_memory;
+    FolderWriter::StrayFiles m_strayFiles;
     std::string m_stamp; ///< While the files have this stamp, m_found is valid.
     bool m_hasEdit = false;
     bool m_isMixed = false;

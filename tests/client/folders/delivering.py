@@ -6,6 +6,7 @@
 import base64
 import json
 import os
+import re
 import signal
 
 from support.client.deliveredfolders import OFFLINE, RUN, FolderTest, line, permissions, tree
@@ -114,6 +115,39 @@ class Changes(FolderTest):
         client.await_output("each file was edited or deleted")
         self.await_using(self.store(ONE))
         self.await_loads(ONE, TWO, ONE)
+
+    def await_stray_file(self, is_reported: bool) -> None:
+        eventually(f"a file that has left is reported: {is_reported}", lambda: is_reported == (
+            "has left /app/shop" in self.host().get("nesoi_conditions", {}).get("file-edited", "")))
+
+    def test_an_edited_file_that_leaves_is_reported_until_it_is_deleted(self):
+        client = self.start_sidecar("--ttl 3", ONE)
+        self.shell("printf mine >conf/sites/old.conf")
+        self.await_using(self.store(TWO))
+        self.await_stray_file(True)
+        self.await_using(self.store(ONE))
+        self.await_stray_file(False)
+        self.assertEqual(tree(self.conf), ONE)
+        self.await_using(self.store(TWO))
+        self.await_stray_file(True)
+
+        client.stop()
+        self.start_sidecar("--ttl 3").await_output("may still read the edited file sites/old.conf")
+        self.await_stray_file(True)
+        self.assertEqual(tree(self.conf), TWO | {"sites/old.conf": "mine"})
+        self.shell("rm conf/sites/old.conf")
+        self.await_stray_file(False)
+        self.assertEqual(list(self.conf.glob(".nesoi-folder/*.left")), [])
+
+    def test_an_edited_file_that_has_left_can_be_kept(self):
+        self.deliver(ONE)
+        self.shell("printf mine >conf/sites/old.conf")
+        note, = re.findall(r"To keep it, delete (\S+) instead", self.deliver(TWO))
+        self.start_sidecar("--ttl 3")
+        self.await_stray_file(True)
+        os.remove(note)
+        self.await_stray_file(False)
+        self.assertEqual(tree(self.conf), TWO | {"sites/old.conf": "mine"})
 
     def test_an_edit_stays_while_no_node_responds(self):
         self.deliver(ONE)
