@@ -4,7 +4,9 @@
 """The recipe for HAProxy in docs/guides/discovery.md."""
 
 from support.needs import needs
-from support.recipes import HOST_COUNTS
+from support.patience import eventually
+from support.processes import free_port
+from support.recipes import HOST_COUNTS, LOOPBACK, fetch
 
 from .discovery import DiscoveryTest, hosts_at
 
@@ -31,3 +33,21 @@ class HAProxy(DiscoveryTest):
         self.assertEqual(nodes[1].request("DELETE", "/srv/shop/web0/maintenance")[0], 204)
         self.await_servers(front, servers[:1])
         follow(nodes[1:], [])
+
+    @needs(cores=1)  # HAProxy must look up the new hosts before it drops the old ones.
+    def test_no_request_fails_while_all_instances_of_a_machine_are_replaced(self):
+        old, new = servers = [f"{LOOPBACK}:{free_port()}" for _ in range(2)]
+        self.start_web_servers(servers)
+        nodes = self.start_cluster(has_dns=True)
+        self.set_hosts(nodes, "shop", hosts_at([f"http://{old}/"]))
+        front = self.start_haproxy(nodes)
+        self.await_servers(front, [old])
+
+        def is_served_by_new_instance() -> bool:
+            status, body = fetch(front)
+            self.assertEqual(status, 200)
+            return new in body.decode()
+
+        nodes[0].put("/srv/shop/web0", {"endpoints": {"http": f"http://{new}/"}})
+        eventually("the new instance responds", is_served_by_new_instance)
+        self.await_servers(front, [new])
