@@ -81,7 +81,19 @@ def prepare_namespaces() -> None:
     network.prepare()
 
 
-class CheckedResult(unittest.TextTestResult):
+class EagerResult(unittest.TextTestResult):
+    """Says at once why a test has failed. The logs of its programs follow, and may be cut off by a CI."""
+
+    def addFailure(self, test: unittest.TestCase, err: tuple) -> None:
+        super().addFailure(test, err)
+        self.stream.writeln(self.failures[-1][1])
+
+    def addError(self, test: unittest.TestCase, err: tuple) -> None:
+        super().addError(test, err)
+        self.stream.writeln(self.errors[-1][1])
+
+
+class CheckedResult(EagerResult):
     """Hides the programs that a test has not declared behind a script that notes the call."""
 
     def startTestRun(self) -> None:
@@ -122,7 +134,8 @@ def run_tests(chosen: list[unittest.TestCase], checks_needs: bool) -> int:
             print(f"Skipped: {'.'.join(test.id().split('.')[-2:])}: {reason}")
         else:
             tests.append(test)
-    runner = unittest.TextTestRunner(sys.stdout, verbosity=2, resultclass=CheckedResult if checks_needs else None)
+    result_class = CheckedResult if checks_needs else EagerResult
+    runner = unittest.TextTestRunner(sys.stdout, verbosity=2, resultclass=result_class)
     result = runner.run(unittest.TestSuite(tests))
     if not result.wasSuccessful():
         return 1
