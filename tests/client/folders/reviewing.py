@@ -123,6 +123,12 @@ class Reviewing(ClientTest):
             "secrets/a.yaml: max: 1 → 2", "secrets/db: *** → *** (a secret differs)"])
         self.assertEqual(len(self.hits("hide")), 2)
 
+    def test_a_subfolder_for_secrets_may_be_hidden_or_capitalized(self):
+        paths = [".credentials/db", ".secrets/db", "Secrets/db", "a/CREDENTIALS/db"]
+        for number in 1, 2:
+            self.store(dict.fromkeys(paths, f"HIDE{number}"))
+        self.assertEqual(self.last_change(), [f"{path}: *** → *** (a secret differs)" for path in paths])
+
     def test_a_schema_marks_a_file_or_a_key_in_it(self):
         hidden = {"writeOnly": True}
         schema = {"properties": {"pin.conf": hidden, "a.yaml": {"properties": {"pin": hidden}}}}

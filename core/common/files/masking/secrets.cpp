@@ -8,10 +8,12 @@
 #include "common/files/formats/parsers.h"
 #include "common/files/masking/secretlines.h"
 #include "common/files/schemas/writeonly.h"
+#include "common/text/spelling.h"
 #include "common/values/memberindex.h"
 #include "common/values/secretreferences.h"
 
 #include <algorithm>
+#include <array>
 #include <bitset>
 #include <iterator>
 #include <map>
@@ -328,9 +330,10 @@ void findByPlace(Secrets &secrets, const ConfigValue &config, const std::vector<
 /// Docker and systemd pass each secret as a file with any name, in one of these subfolders.
 bool isSecretPath(std::string_view path)
 {
-    const std::string fromTop = '/' + std::string(path);
-    return isSecretName(path.substr(path.rfind('/') + 1)) || fromTop.contains("/secrets/")
-        || fromTop.contains("/credentials/");
+    const std::string fromTop = '/' + toLowerCase(path);
+    const auto isInPath = [&fromTop](const char *subfolder) { return fromTop.contains(subfolder); };
+    return isSecretName(path.substr(path.rfind('/') + 1))
+        || std::ranges::any_of(std::array{"/secrets/", "/.secrets/", "/credentials/", "/.credentials/"}, isInPath);
 }
 
 } // namespace
