@@ -71,6 +71,8 @@ public:
 
     /// Sets the size of the buffered input. Returns false if it has grown beyond the budget or the free memory.
     [[nodiscard]] bool chargeInput(qint64 size, bool isEssential);
+    /// Ends the reservation for a request that is being answered, so that the client's next one finds the memory free.
+    void releaseInputMemory() { m_inputMemory.reset(); }
     /// Takes the share of a response, if there is room. This happens before its first byte is sent, so the threads
     /// cannot all take the last room. chargeOutput() corrects the amount later.
     [[nodiscard]] bool reserveOutput(const Response &response, Claim claim);

@@ -65,6 +65,7 @@ void HttpConnection::answerLater(Response &&response)
 /// request: its text, if it is known and has no body.
 void HttpConnection::send(Response &&response, QByteArrayView request)
 {
+    m_share.releaseInputMemory(); // The next request may reach another worker before this one runs again.
     for (auto &field : std::exchange(m_handling.fields, {}))
         response.fields.push_back(std::move(field));
     if (response.source && !m_headOnly)
@@ -141,6 +142,7 @@ bool HttpConnection::waitForRoom(const Response &response, QByteArrayView reques
 void HttpConnection::refuse(const Problem &problem, Refusal reason, QByteArrayView request)
 {
     m_worker.m_metrics.count(reason);
+    m_share.releaseInputMemory();
     Response response = Response::refusal(problem);
     markIfOutdated(response, m_worker.m_budget);
     m_closeAfter = true;
