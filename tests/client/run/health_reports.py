@@ -39,6 +39,8 @@ class HealthReports(PolicyTest):
         (self.folder / "m1").unlink()
         self.await_summary("0 of 2 healthy: HTTP status 503.")
         self.assertEqual((list(self.node.get("/srv/mail")), self.node.alive_hosts("mail")), (["m1"], []))
+        eventually("the start of m2 has taken too long",
+                   lambda: self.node.get("/instances?path=/srv/mail")["counts"] == {"unhealthy": 2})
 
         command = "get", "/srv/mail", "--node", self.node.url, "--token-file", self.admin
         screen = Screen(self, self.nesoi, *command)
