@@ -19,7 +19,18 @@ Problem badTarget(QByteArray detail)
     return {400, "bad-target", std::move(detail)};
 }
 
-/// Percent-decodes a text once. Encoded slashes are allowed in a query, and in the keys of Consul's API.
+/// Returns whether this start of a path leads to a name with slashes: a key of Consul's API, or a file of a folder.
+/// Generated clients encode these slashes, because OpenAPI has no parameter for several segments.
+bool allowsEncodedSlash(QByteArrayView start)
+{
+    constexpr QByteArrayView applications = "/app/";
+    if (!start.startsWith(applications))
+        return start.startsWith("/v1/kv/");
+    const qsizetype endOfName = start.indexOf('/', applications.size());
+    return endOfName >= 0 && start.sliced(endOfName).startsWith("/files/");
+}
+
+/// Percent-decodes a text once.
 Result<QByteArray, Problem> decode(QByteArrayView text, bool isQuery)
 {
     if (std::ranges::all_of(text, [](char c) { return c > '+' && c < 0x7f; })) // Neither "%" nor "+" nor a control.
@@ -35,7 +46,7 @@ Result<QByteArray, Problem> decode(QByteArrayView text, bool isQuery)
                 return badTarget("A \"%\" in the target must be followed by two hexadecimal digits.");
             c = static_cast<char>(octet);
             i += 2;
-            if (c == '/' && !isQuery && !text.startsWith("/v1/kv/"))
+            if (c == '/' && !isQuery && !allowsEncodedSlash(text.first(i)))
                 return badTarget(
                     "An encoded slash (%2F) is not allowed in a path, because names cannot contain slashes.");
         } else if (c == '+' && isQuery) {

@@ -23,8 +23,8 @@ struct Target {
     QByteArray path; ///< Begins with "/", or is "*".
     std::vector<std::pair<QByteArray, QByteArray>> query{};
 
-    /// Parses origin-form ("/app?limit=2"), absolute-form ("http://node/app") or "*". An encoded slash, a control
-    /// character and an invalid escape are 400 Problems.
+    /// Parses origin-form ("/app?limit=2"), absolute-form ("http://node/app") or "*". An encoded slash in a name
+    /// that cannot have one, a control character and an invalid escape are 400 Problems.
     [[nodiscard]] static Result<Target, Problem> parse(QByteArrayView raw);
 
     /// Returns the value of a parameter. If it occurs more than once, the first one counts.

@@ -63,6 +63,7 @@ void TestTarget::decodesThePath_data()
     QTest::newRow("absolute within absolute") << QByteArray("http://node/http://app") << QByteArray("/http://app");
     QTest::newRow("escaped slash in the authority") << QByteArray("http://node%2Fapp/srv") << QByteArray("/srv");
     QTest::newRow("absolute, escaped question mark") << QByteArray("http://node/a%3Fb/c") << QByteArray("/a?b/c");
+    QTest::newRow("escaped slash in a file") << QByteArray("/app/a/files/b%2Fc") << QByteArray("/app/a/files/b/c");
     QTest::newRow("escape at the end") << QByteArray("/a%62") << QByteArray("/ab");
 }
 
@@ -91,6 +92,8 @@ void TestTarget::refusesWhatIsNoTarget_data()
     QTest::newRow("fragment in the query") << QByteArray("/app?prefix=d#m");
     QTest::newRow("encoded slash") << QByteArray("/app%2Fdm");
     QTest::newRow("encoded slash, lower case") << QByteArray("/app%2fdm");
+    QTest::newRow("encoded slash before a file") << QByteArray("/app/a%2Fb/files/c");
+    QTest::newRow("encoded slash in an application named files") << QByteArray("/app/files/a%2Fb");
     QTest::newRow("encoded NUL") << QByteArray("/app/%00");
     QTest::newRow("encoded line feed") << QByteArray("/app/%0A");
     QTest::newRow("encoded DEL") << QByteArray("/app/%7f");
