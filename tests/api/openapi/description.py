@@ -149,7 +149,7 @@ class Description:
     def _check_body(self, content: dict, response: Response) -> None:
         media_type = response.fields.get("Content-Type", "").partition(";")[0]
         assert media_type in content, f"The media type {media_type} is not described."
-        if "schema" not in content[media_type]:
+        if "schema" not in content[media_type] or content[media_type]["schema"].get("format") == "binary":
             return
         text = response.body.decode()
         parse = json.loads if media_type.endswith("json") else parse_events if "event-stream" in media_type else str
