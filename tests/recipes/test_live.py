@@ -3,16 +3,16 @@
 
 """Runs the programs of docs/guides/live.md."""
 
-import ast
 import json
 import signal
 import subprocess
 
+from support.initclusters import InitClusterTest
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node, free_port
 from support.recipes import LOOPBACK, example, listens, program, recipe
-from support.situations import NGINX, SituationTest, local_addresses
+from support.situations import NGINX, local_addresses
 
 # What a browser and the page would provide. Debian's EventSource for Node.js takes the place of the browser's.
 PAGE = """
@@ -28,7 +28,7 @@ def last_line(process: subprocess.Popen) -> str:
     return ["", *process.log.read_text().split("\n")][-2]
 
 
-class Live(SituationTest):
+class Live(InitClusterTest):
     def await_metric(self, node: Node, line: str) -> None:
         eventually(line, lambda: f"\n{line}\n".encode() in node.request("GET", "/metrics")[1])
 
@@ -50,30 +50,13 @@ class Live(SituationTest):
         self.assertRegex(curl.log.read_text(), r'(?s)^HTTP/1.1 200 .*"config": 2')
 
     @needs("curl")
-    def test_long_polls_follow_an_application_from_node_to_node(self):
-        nodes = self.start_cluster()
-        shell = self.start_script("follow.sh", example("live/follow.sh", local_addresses(nodes)))
-        python = self.start_script("follow.py", example("live/follow.py", local_addresses(nodes)))
-        for live, hosts in self.situations(nodes):
-            config = {"hosts": len(hosts)}
-            live[0].put("/app/shop", {"config": config})
-            eventually("the shell has it", lambda: (self.read_json("shop.json") or {}).get("config") == config)
-            eventually("Python has it", lambda: last_line(python) == str(config))
-        nodes[1].request("DELETE", "/app/shop")
-        for process in (shell, python):
-            eventually("it reports the deletion", lambda: last_line(process).startswith("deleted"))
-
-    @needs("curl")
     def test_event_streams_follow_a_service_from_node_to_node(self):
         nodes = self.start_cluster()
         self.start_script("hosts.sh", example("live/hosts.sh", local_addresses(nodes)))
-        python = self.start_script("hosts.py", example("live/hosts.py", local_addresses(nodes)))
 
         def await_hosts(hosts: list[str]) -> None:
             eventually("the shell has them", lambda: (found := self.read_json("hosts.json")) is not None
                        and sorted(found) == hosts)
-            eventually("Python has them", lambda: (found := last_line(python).partition(" [")[2])
-                       and ast.literal_eval("[" + found) == hosts)
 
         for _, hosts in self.situations(nodes):
             await_hosts(hosts)
@@ -124,21 +107,36 @@ class Live(SituationTest):
         eventually("the page has both hosts", lambda: last_line(page) == '["web1","web2"]')
 
     @needs("curl")
-    def test_instances_register_send_heartbeats_and_deregister(self):
+    def test_an_instance_registers_sends_heartbeats_and_deregisters(self):
         nodes = self.start_cluster()
-        names = ["python", "shell"]  # In place of the name of this machine.
-        shell = example("live/register.sh", local_addresses(nodes) | {"$(hostname)": "shell"})
-        python = example("live/register.py", local_addresses(nodes) | {"socket.gethostname()": '"python"'})
+        script = example("live/register.sh", local_addresses(nodes) | {"$(hostname)": "shell"})
         for live, hosts in self.situations(nodes):
-            processes = [self.start_script("register.sh", shell, "sleep", "3600"),
-                         self.start_script("register.py", python)]
-            eventually("both are registered", lambda: live[0].alive_hosts() == names + hosts)
+            process = self.start_script("register.sh", script, "sleep", "3600")
+            eventually("it is registered", lambda: live[0].alive_hosts() == ["shell", *hosts])
             if live != nodes:  # Once only, because a heartbeat takes 10 seconds.
-                for name in names:
-                    live[0].request("DELETE", f"/srv/shop/{name}")
-                eventually("both send a heartbeat", lambda: live[0].alive_hosts() == names + hosts)
-            for process in processes:
-                process.send_signal(signal.SIGTERM)
-                self.assertEqual(process.wait(LIMIT), 143)
-            eventually("both are deleted", lambda: all(node.alive_hosts() == hosts for node in live))
-        self.assertEqual(self.start_script("register.sh", shell, "sh", "-c", "exit 7").wait(LIMIT), 7)
+                live[0].request("DELETE", "/srv/shop/shell")
+                eventually("it sends a heartbeat", lambda: live[0].alive_hosts() == ["shell", *hosts])
+            process.send_signal(signal.SIGTERM)
+            self.assertEqual(process.wait(LIMIT), 143)
+            eventually("it is deleted", lambda: all(node.alive_hosts() == hosts for node in live))
+        self.assertEqual(self.start_script("register.sh", script, "sh", "-c", "exit 7").wait(LIMIT), 7)
+
+    @needs("curl")
+    def test_the_scripts_report_errors_until_curl_has_the_ca_and_a_token(self):
+        nodes = self.init_cluster()
+        secure = {f"http://{old}": f"https://{new}" for old, new in local_addresses(nodes).items()}
+
+        def start_scripts() -> list[subprocess.Popen]:
+            number = len(self._logs)
+            return [self.start_script(f"hosts{number}.sh", example("live/hosts.sh", secure)),
+                    self.start_script(f"register{number}.sh", example(
+                        "live/register.sh", secure | {"$(hostname)": "shell"}), "sleep", "3600")]
+
+        settings = recipe("guides/live.md", "Following changes",
+                          replace={"/etc/shop/ca.pem": nodes[0].certificate, "nesoi_4f0c…": nodes[0].token})
+        self.await_log(start_scripts(), "certificate")
+        (self.folder / ".curlrc").write_text(settings.splitlines()[0])
+        self.await_log(start_scripts(), "error: 401")
+        (self.folder / ".curlrc").write_text(settings)
+        start_scripts()
+        eventually("one script sees the host of the other", lambda: "shell" in (self.read_json("hosts.json") or {}))

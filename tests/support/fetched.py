@@ -16,6 +16,7 @@ NPM_PACKAGES = {
     "flagd": "@openfeature/flagd-provider@0.16.1",  # npm also installs the SDK, which is a peer dependency.
     "node-dotenv": "dotenv@18.0.10",
     "oidc-provider": "oidc-provider@9.17.0",
+    "openapi-ts": "@hey-api/openapi-ts@0.99.0 typescript@6.0.3",  # It needs the API that TypeScript 7 lacks.
 }
 # These are only unpacked. Since Debian 13, VictoriaMetrics treats short ranges as its current releases do.
 DEBIAN_PACKAGES = {"glewlwyd": "bookworm", "victoria-metrics": os.environ.get("VICTORIA_METRICS_FROM", "trixie")}
@@ -25,7 +26,7 @@ KUBERNETES_PATH = f"{os.environ.get('PATH', '')}{os.pathsep}{CACHE}/other-progra
 
 
 def node_modules(name: str) -> Path:
-    return CACHE / NPM_PACKAGES[name].replace("@", "-") / "node_modules"
+    return CACHE / NPM_PACKAGES[name].replace("@", "-").replace(" ", "-") / "node_modules"
 
 
 def has_npm_package(name: str) -> bool:
@@ -49,7 +50,7 @@ def fetch_missing() -> None:
             folder = node_modules(name).parent
             folder.mkdir(parents=True, exist_ok=True)
             if subprocess.call(["flock", folder, "npm", "install", "--prefix", folder, "--ignore-scripts", "--no-audit",
-                                "--no-fund", "--no-update-notifier", "--fetch-retries=1", package]) == 0:
+                                "--no-fund", "--no-update-notifier", "--fetch-retries=1", *package.split()]) == 0:
                 (folder / "installed").touch()
     for package, release in DEBIAN_PACKAGES.items():
         if is_debian_12() and not unpacked(package).exists():

@@ -115,6 +115,7 @@ NEEDS = PLAIN_NEEDS | {
     "fish": _commands("fish", "fish"),
     "gcc": _file("gcc", "bin/gcc"),
     "glewlwyd": _unpacked("glewlwyd"),
+    "go": _commands("golang-go", "go"),
     "haproxy": _commands("haproxy", "haproxy"),
     "ip": _commands("iproute2", "ip"),
     "java": _commands("default-jdk-headless", "java", "javac"),

@@ -8,7 +8,7 @@ id=
 event=
 
 read_hosts() {
-    curl -s -f -m 10 -o hosts.new "$node/srv/shop?alive=true" && mv hosts.new hosts.json
+    curl -sS -f -m 10 -o hosts.new "$node/srv/shop?alive=true" && mv hosts.new hosts.json
 }
 
 process_line() {
@@ -29,8 +29,9 @@ while true; do
         # --speed-time: ends the request if the node has sent nothing for 45 s.
         while IFS= read -r line; do
             process_line "$line"
-        done < <(curl -s -N -f --connect-timeout 5 --speed-limit 1 --speed-time 45 \
+        done < <(curl -sS -N -f --connect-timeout 5 --speed-limit 1 --speed-time 45 \
             ${id:+-H "Last-Event-ID: $id"} "$node/events?path=/srv/shop")
+        echo "There is no stream of events from $node. Trying the next node." >&2
         sleep 1
     done
 done

@@ -11,8 +11,9 @@ body='{"name": "'$name'", "endpoints": {"http": "http://'$name':8080/"}, "ttl": 
 send() {
     local node
     for node in "${nodes[@]}"; do
-        curl -s -f -o /dev/null --connect-timeout 2 -m 5 "$@" "$node/srv/shop/$name" && return
+        curl -sS -f -o /dev/null --connect-timeout 2 -m 5 "$@" "$node/srv/shop/$name" && return
     done
+    echo "No node has accepted the request for the host $name." >&2
     return 1
 }
 
@@ -27,7 +28,7 @@ deregister() {
 trap deregister EXIT
 trap 'exit 143' TERM
 trap 'exit 130' INT
-send -X PUT -d "$body" || echo "Cannot reach any node. The next attempt is in 10 s." >&2
+send -X PUT -d "$body"
 while sleep 10; do send -X PUT -d "$body"; done &
 heartbeat=$!
 "$@" &
