@@ -153,7 +153,7 @@ int restore(const Options &options)
     if (!secretsKeys)
         return fail(secretsKeys.error());
     const auto report = restoreDataFile(options.backupToRestore, options.dataFile, SecretKeys(*secretsKeys),
-                                        HybridTime::fromMicroseconds(wallMicroseconds()));
+                                        HybridTime::fromMicroseconds(wallMicroseconds()), options.storageLimit());
     if (!report)
         return fail("Nothing was restored. "_L1 + report.error().sentence);
     for (const QString &key : report->missingKeys)

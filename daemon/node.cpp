@@ -296,7 +296,7 @@ std::optional<QString> DataParts::open(const Options &options, const ClusterKeys
                                 .mayLoseKey = options.isOpen,
                                 .joinsCluster = !options.seeds.isEmpty() || options.beginAlone == BeginAlone::Never},
                                {.maxQueuedBytes = maxQueuedBytes,
-                                .maxStorage = options.maxStorage > 0 ? options.maxStorage : usableMemory() / 2,
+                                .maxStorage = options.storageLimit(),
                                 .measureMemory = [this] { return memory.measure(); }},
                                store, clock);
     if (!opened)

@@ -4,6 +4,7 @@
 #include "options.h"
 #include "common/text/spelling.h"
 #include "http/textfile.h"
+#include "memorywatch.h"
 #include "setting.h"
 #include "settingsfile.h"
 
@@ -349,6 +350,11 @@ QString helpEntry(const Setting &setting)
 }
 
 } // namespace
+
+qint64 Options::storageLimit() const
+{
+    return maxStorage > 0 ? maxStorage : usableMemory() / 2;
+}
 
 Result<Options, QString> Options::parse(const QStringList &arguments, const QProcessEnvironment &environment)
 {

@@ -97,6 +97,8 @@ struct Options {
 
     QStringList warnings; ///< About settings that have no effect, or may not say what the user meant.
 
+    [[nodiscard]] qint64 storageLimit() const; ///< maxStorage, or what its default means on this machine.
+
     /// Reads the settings from the command line, NESOI_* variables, the INI file that --config (or NESOI_CONFIG) names,
     /// and the defaults, in this order of precedence. The error is one sentence that says what is wrong and how to fix
     /// it.

@@ -199,6 +199,13 @@ HistoryBounds BackupNotes::boundsAfterLoss(HybridTime now) const
             .lostUntil = now};
 }
 
+qint64 maxBytesToTransfer(qint64 maxStorage)
+{
+    constexpr qint64 growth = 4; // An export is indented further, and may have been saved as UTF-16.
+    constexpr qint64 beside = qint64(1) << 30; // A backup also has the history.
+    return std::min(maxStorage, qint64(1) << 50) * growth + beside;
+}
+
 bool isRestorable(const Record &record)
 {
     return record.pathKind() == ResourceKind::SecretVersion

@@ -29,6 +29,9 @@ struct BackupNotes {
 inline constexpr char emptyBackupSentence[]
     = "The backup is empty. It may come from a node that had lost its disk: use an older backup.";
 
+/// Returns the maximum size of the file of an import or a restore, after decompression.
+[[nodiscard]] qint64 maxBytesToTransfer(qint64 maxStorage);
+
 /// Returns whether a restore brings back a record. Rollouts, reports, holds and recoveries belong to their own time.
 [[nodiscard]] bool isRestorable(const Record &record);
 

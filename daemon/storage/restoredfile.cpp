@@ -3,6 +3,8 @@
 
 #include "storage/restoredfile.h"
 
+#include "http/requestbody.h"
+#include "http/spool.h"
 #include "secrets/secretversion.h"
 #include "storage/backupfile.h"
 #include "storage/sqlitelog.h"
@@ -150,10 +152,43 @@ std::optional<StorageError> BackupCopier::flush()
     return error;
 }
 
+StorageError notDecompressed(const Problem &problem, qint64 maxBytes)
+{
+    if (problem.type == "bad-gzip")
+        return {u"The backup is not exactly one complete gzip stream: copy it again, or use another one."_s};
+    if (problem.type == "body-too-large")
+        return {u"The compressed backup holds more than %1 bytes: raise --max-storage, or decompress it first."_s.arg(
+            maxBytes)};
+    return {u"The backup cannot be decompressed beside the data file: check the disk, and that it has space for the "
+            "backup and the data file."_s};
+}
+
+/// Returns the name of a file that SQLite can read: the backup itself, or that of the spool if it is compressed.
+Result<QString, StorageError> decompressIfNeeded(const QString &backup, Spool &spool, qint64 maxBytes)
+{
+    QFile file(backup);
+    if (!QFileInfo(backup).isFile() || !file.open(QFile::ReadOnly) || file.peek(2) != "\x1f\x8b")
+        return backup;
+    GzipBody gzip(maxBytes, [&spool](QByteArrayView bytes) { return spool.append(bytes); });
+    while (!file.atEnd()) {
+        const QByteArray bytes = file.read(Spool::memoryBytes);
+        if (bytes.isEmpty())
+            return StorageError{u"The backup cannot be read (%1): check its disk."_s.arg(file.errorString())};
+        if (const auto problem = gzip.decode(bytes))
+            return notDecompressed(*problem, maxBytes);
+    }
+    if (const auto problem = gzip.finish())
+        return notDecompressed(*problem, maxBytes);
+    const auto name = spool.fileName();
+    if (!name)
+        return notDecompressed(name.error(), maxBytes);
+    return *name;
+}
+
 } // namespace
 
 Result<RestoredFile, StorageError> restoreDataFile(const QString &backup, const QString &dataFile,
-                                                   const SecretKeys &keys, HybridTime now)
+                                                   const SecretKeys &keys, HybridTime now, qint64 maxStorage)
 {
     const QString file = resolvedFileName(dataFile);
     if (QFileInfo::exists(file))
@@ -166,9 +201,13 @@ Result<RestoredFile, StorageError> restoreDataFile(const QString &backup, const 
         return lock.error();
     if (auto refusal = refuseLostFile(file))
         return *std::move(refusal);
+    Spool spool(file);
+    const auto readable = decompressIfNeeded(backup, spool, maxBytesToTransfer(maxStorage));
+    if (!readable)
+        return readable.error();
     RestoredFile report;
     const auto fill = [&](const QString &unfinished) {
-        auto error = BackupCopier(unfinished, keys, now, report).copy(backup);
+        auto error = BackupCopier(unfinished, keys, now, report).copy(*readable);
         QFile::remove(unfinished + u".lock"_s);
         return error;
     };

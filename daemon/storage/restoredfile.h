@@ -30,7 +30,9 @@ struct RestoredFile {
 /// replaces a file.
 ///
 /// The file gets what a restore into an empty node would write, and a Recovery. Hosts with a ttl are deleted in it.
+/// backup: may be compressed with gzip. maxStorage: that of the node, which limits the decompressed size.
 [[nodiscard]] Result<RestoredFile, StorageError> restoreDataFile(const QString &backup, const QString &dataFile,
-                                                                 const SecretKeys &keys, HybridTime now);
+                                                                 const SecretKeys &keys, HybridTime now,
+                                                                 qint64 maxStorage);
 
 } // namespace nesoi

@@ -9,6 +9,7 @@
 #include "rest/access/requestnote.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/httpwrite.h"
+#include "storage/backupfile.h"
 #include "store/recordfields.h"
 
 #include <QElapsedTimer>
@@ -196,9 +197,7 @@ void runTransfer(const NodeContext &node, TransferRequest &request, Transfer &tr
 
 qint64 maxTransferBytes(const NodeContext &node)
 {
-    constexpr qint64 growth = 4; // An export is indented further, and may have been saved as UTF-16.
-    constexpr qint64 beside = qint64(1) << 30; // A backup also has the history.
-    return std::min(node.writer.maxStorage(), qint64(1) << 50) * growth + beside;
+    return maxBytesToTransfer(node.writer.maxStorage());
 }
 
 Transfers::Transfers(const NodeContext &node)

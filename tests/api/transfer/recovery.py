@@ -4,6 +4,7 @@
 """nesoid --restore. recipes/test_recovery.py follows a recovery to its end."""
 
 import contextlib
+import gzip
 import resource
 import shutil
 import sqlite3
@@ -140,6 +141,30 @@ class Recovery(PolicyTest):
         with contextlib.closing(sqlite3.connect(backup)) as file:
             file.execute("PRAGMA user_version = 99")
         self.assert_fails("newer nesoid", "--restore", backup)
+
+    def test_a_backup_may_be_compressed(self):
+        self.ask("admin", 200, "POST", "/import", export_of({f"a{number}": "x" * 100_000 for number in range(50)}))
+        before = self.node.get("/app")
+        content = back_up(self.node).read_bytes()
+        backup = self.folder / "backup.gz"
+        for level in 9, 0:  # Level 0 gives a file that is read in several parts.
+            backup.write_bytes(gzip.compress(content, level))
+            recover(self.nesoid, self.node, backup)
+            self.assertEqual(self.node.get("/app"), before)
+        self.assert_fails("cannot be decompressed beside the data file", "--restore", backup,
+                          preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (2_000_000, 2_000_000)))
+
+    def test_a_bad_compressed_backup_leaves_no_file(self):
+        content = back_up(self.node).read_bytes()
+        whole, bad = gzip.compress(content), self.folder / "bad.gz"
+        wrong_checksum = whole[:-8] + bytes(byte ^ 1 for byte in whole[-8:])
+        broken = whole[:2], whole[:-1], whole + b"x", wrong_checksum
+        for compressed, text in (*((one, "complete gzip stream") for one in broken),
+                                 (gzip.compress(content[:-5000]), "damaged"),
+                                 (gzip.compress(self.node.request("GET", "/export")[1]), "must be imported"),
+                                 (gzip.compress(b""), "not a data file")):
+            bad.write_bytes(compressed)
+            self.assert_fails(text, "--restore", bad)
 
     def test_a_full_disk_leaves_no_data_file(self):
         self.ask("admin", 200, "POST", "/import", export_of({f"a{number}": "x" * 100_000 for number in range(50)}))
