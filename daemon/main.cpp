@@ -7,6 +7,7 @@
 #include "buildversion.h"
 #include "clocks.h"
 #include "coredumps.h"
+#include "devnode.h"
 #include "http/tlsserver.h"
 #include "keyfile.h"
 #include "logging.h"
@@ -85,9 +86,11 @@ Result<ClusterKeys, QString> readKeys(const Options &options)
                                             : KeyFile::read(KeyFile::Kind::Cluster, options.clusterKeyFile);
 }
 
-/// Returns no keys if there is no such file.
+/// Returns no keys if there is no such file, except for a development node.
 Result<ClusterKeys, QString> readSecretsKeys(const Options &options, const ClusterKeys &clusterKeys)
 {
+    if (options.isDev)
+        return makeThrowawayKey();
     return options.secretsKeyFile.isEmpty()
         ? ClusterKeys()
         : KeyFile::read(KeyFile::Kind::Secrets, options.secretsKeyFile, clusterKeys);
@@ -231,6 +234,14 @@ int showAdminToken(const Options &options)
     return Success;
 }
 
+void printFirstStepsWhenReady(const Node &node, const Endpoint &endpoint)
+{
+    QObject::connect(&node, &Node::ready, &node, [endpoint] {
+        say(stdout, describeFirstSteps(endpoint));
+        std::fflush(stdout); // A script may wait for these lines.
+    });
+}
+
 int run(const Options &options)
 {
     installLogging(options.logFormat, options.logLevel);
@@ -248,10 +259,13 @@ int run(const Options &options)
     Node node(options, *keys);
     node.setSecretKeys(*secretsKeys);
     setSystemdStatus(u"Reading the data file."_s);
-    if (const auto port = node.start(); !port) {
+    const auto port = node.start();
+    if (!port) {
         setSystemdStatus(port.error());
         return fail(port.error());
     }
+    if (options.isDev)
+        printFirstStepsWhenReady(node, {options.address, *port});
     QObject::connect(&signals, &StopSignals::stopRequested, &node, &Node::stop);
     QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reloadCertificate);
     QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reopenAuditLog);

@@ -8,6 +8,7 @@
 #include "cachesizes.h"
 #include "cgrouplimits.h"
 #include "clocks.h"
+#include "devnode.h"
 #include "discovery/dnsserver.h"
 #include "discovery/hostlists.h"
 #include "discovery/hosttable.h"
@@ -297,7 +298,8 @@ std::optional<QString> DataParts::open(const Options &options, const ClusterKeys
                                 .joinsCluster = !options.seeds.isEmpty() || options.beginAlone == BeginAlone::Never},
                                {.maxQueuedBytes = maxQueuedBytes,
                                 .maxStorage = options.storageLimit(),
-                                .measureMemory = [this] { return memory.measure(); }},
+                                .measureMemory = [this] { return memory.measure(); },
+                                .acceptsOpenSecrets = options.isDev},
                                store, clock);
     if (!opened)
         return opened.error().sentence;
@@ -330,7 +332,8 @@ struct ClusterParts {
                   .isAdvertised = options.advertise.has_value(),
                   .seeds = options.seeds,
                   .isCutOff = &port.budget.isCutOff,
-                  .isStale = &port.budget.isStale},
+                  .isStale = &port.budget.isStale,
+                  .isIsolated = options.isDev},
                  std::move(port.transport), data.store, *data.writer, data.clock)
         , schemaChecker(data.store, gossip, port.budget.memory)
         , writes(data.store, schemaChecker, gossip.writes(), *data.writer)
@@ -516,7 +519,7 @@ std::optional<QString> ViewParts::listenForDns(const Options &options, const Sto
 struct Node::Private {
     Private(Options given, ClusterKeys clusterKeys)
         : options(std::move(given))
-        , keys(std::move(clusterKeys))
+        , keys(options.isDev ? makeThrowawayKey() : std::move(clusterKeys))
     {
     }
 
@@ -569,7 +572,8 @@ Node::~Node()
 
 Result<quint16, QString> Node::start()
 {
-    const auto keys = d->keys.security.keys();
+    // The key of a development node only keeps other nodes out. For its clients, it is open.
+    const auto keys = d->options.isDev ? std::make_shared<const ClusterKeys>() : d->keys.security.keys();
     if (const auto error = d->port.openFiles(d->options))
         return *error;
     d->port.makeWorkers(d->options, !keys->isEmpty(),
@@ -695,6 +699,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .leave = std::move(leave),
                                                         .copies = options.copies,
                                                         .acceptsKeepAlives = options.acceptsKeepAlives,
+                                                        .isDev = options.isDev,
                                                         .changes = &data.changes,
                                                         .schemaChecker = &cluster->schemaChecker,
                                                         .largeRequests = port.largeRequests.get(),

@@ -3,7 +3,9 @@
 
 #include "options.h"
 #include "common/text/spelling.h"
+#include "devnode.h"
 #include "http/textfile.h"
+#include "inmemory.h"
 #include "memorywatch.h"
 #include "setting.h"
 #include "settingsfile.h"
@@ -257,18 +259,29 @@ std::optional<QString> missingSettings(const Source &source)
         options.join(" and "_L1), variables.join(" and "_L1));
 }
 
-Result<Options, QString> read(const Source &source)
+/// Applies all settings of a source. Returns what is wrong with them.
+std::optional<QString> applyAll(const Source &source, Options &options)
 {
-    Options options;
     for (const Setting &setting : settings()) {
         const QList<Given> all = source.value(setting.name);
         for (const Given &given : all) {
             if (const std::optional<QString> fault = apply(setting, given, options))
-                return *fault;
+                return fault;
         }
     }
+    return std::nullopt;
+}
+
+Result<Options, QString> read(const Source &source)
+{
+    Options options;
+    if (const std::optional<QString> fault = applyAll(source, options))
+        return *fault;
     if (options.action == Options::Action::SetUp)
         return options;
+    if (options.dataFile == inMemoryFile)
+        return u"--data-file must be the path of a file. For a throwaway node that keeps its data in memory, run "
+               "nesoid --dev without other settings."_s;
     if (source.contains("restore"_L1)) {
         if (options.action != Options::Action::Restore || source.contains("check"_L1))
             return u"--restore cannot be combined with another action, such as --check."_s;
@@ -313,6 +326,23 @@ Result<Options, QString> readSetup(const Source &commandLine)
                                                                                            setting.optionName());
     }
     return read(commandLine);
+}
+
+/// Reads the command line of --dev. It ignores the variables, which may be meant for a real node.
+Result<Options, QString> readDev(const Source &commandLine)
+{
+    for (const Setting &setting : settings()) {
+        if (commandLine.contains(setting.name) && !suitsDevNode(setting))
+            return u"--dev cannot be combined with %1: a development node has no files, keys or other nodes, and "
+                   "serves only this machine. Leave out one of the two options."_s.arg(setting.optionName());
+    }
+    Options options = defaultsOfDevNode();
+    if (const std::optional<QString> fault = applyAll(commandLine, options))
+        return *fault;
+    if (!options.address.isLoopback())
+        return u"With --dev, --address must be a loopback address, because each client can read all secrets. Leave "
+               "it out to listen on 127.0.0.1."_s;
+    return options;
 }
 
 // Help
@@ -373,6 +403,8 @@ Result<Options, QString> Options::parse(const QStringList &arguments, const QPro
         }
     }
 
+    if (commandLine.contains("dev"_L1))
+        return readDev(commandLine);
     if (commandLine.contains("init"_L1) || commandLine.contains("join"_L1) || commandLine.contains("dir"_L1)
         || commandLine.contains("short-certificate"_L1))
         return readSetup(commandLine);
@@ -399,6 +431,7 @@ Result<Options, QString> Options::parse(const QStringList &arguments, const QPro
 QString Options::helpText()
 {
     QString text = u"Usage: nesoid --address IP --port PORT --data-file FILE [OPTION]...\n"
+                   u"  or:  nesoid --dev [--port PORT]\n"
                    u"  or:  nesoid --init ADDRESS,... [--dir FOLDER]\n"
                    u"  or:  nesoid --join FILE [--dir FOLDER]\n"
                    u"Runs a node of Nesoi, the configuration and service discovery server.\n"_s;

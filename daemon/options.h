@@ -42,6 +42,7 @@ struct Options {
     };
 
     Action action = Action::Run;
+    bool isDev = false; ///< A development node: see devnode.h.
     QHostAddress address;
     quint16 port = 0; ///< 0: any free port, which the log names.
     QString dataFile;

@@ -615,6 +615,10 @@ const std::vector<Setting> &settings()
                  {u"warning"_s, Level::Warning},
                  {u"error"_s, Level::Error}})},
 
+        {"Other"_L1, "dev"_L1, ""_L1,
+         u"Run a throwaway node for development and tests, on 127.0.0.1:6553 or another --port. It needs no token, has "
+         "secrets, and keeps its data only in memory."_s,
+         plainSwitch(&Options::isDev), Optional, Scope::CommandLine},
         {"Other"_L1, "config"_L1, "FILE"_L1, u"Read settings from this INI file."_s, settingsFilePath(), Optional,
          Scope::NotInFile},
         {"Other"_L1, "check"_L1, ""_L1,

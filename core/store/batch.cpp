@@ -38,6 +38,12 @@ Problem tokensNotAccepted()
             "nodes with a cluster key first."};
 }
 
+bool acceptsKind(const Batch::Context &context, const KindTraits &traits)
+{
+    return context.acceptsTokens || !traits.needsClusterKey
+        || (context.acceptsOpenSecrets && traits.kind == ResourceKind::SecretVersion);
+}
+
 /// Returns whether two texts are equal except for updated_at.
 bool saySame(const Document &document, QByteArrayView text)
 {
@@ -218,7 +224,7 @@ void Batch::addDraft(const WriteOutcome &draft)
 bool Batch::appendIfNewer(const RecordPointer &record)
 {
     m_context.clock.observe(record->time, m_context.now);
-    const bool isAccepted = m_context.acceptsTokens || !record->traits().needsClusterKey;
+    const bool isAccepted = acceptsKind(m_context, record->traits());
     const RecordPointer before = current(record->path());
     if (!isAccepted)
         return false;
@@ -319,7 +325,7 @@ std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordP
     const ResourcePath &path = request.document.path;
     if (request.isDeletion() && !live) // Conditions do not matter then (RFC 9110, 13.2.1).
         return nothingToDelete(path);
-    if (path.traits().needsClusterKey && !m_context.acceptsTokens)
+    if (!acceptsKind(m_context, path.traits()))
         return tokensNotAccepted();
     if (request.buildsOnLatest && !live) // The derivation decides what that means.
         return std::nullopt;

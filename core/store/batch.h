@@ -59,6 +59,7 @@ public:
         qint64 maxStorage; ///< See StorageLimits.
         MemoryUse memory{};
         bool acceptsTokens = false; ///< The node has a cluster key.
+        bool acceptsOpenSecrets = false; ///< It stores secrets even without one.
         bool isDiskFailing = false;
         std::vector<RecordPointer> owed{}; ///< promised() of the previous batch if it has failed. They are added first.
     };

@@ -420,7 +420,7 @@ void GossipLoop::publish()
     view->hasCaughtUp = m_gossip->hasCaughtUp();
     view->members = m_gossip->members(now);
     m_setup.security.noteOldKeys(view->members, m_id, now);
-    view->isOpen = m_setup.security.keys()->isEmpty();
+    view->isOpen = m_setup.isIsolated || m_setup.security.keys()->isEmpty();
     view->gossip = m_gossip->statistics();
     view->gossip.refusedVersion += m_format1Datagrams;
     view->clockOffsetMs = static_cast<double>(m_gossip->clusterOffsetUs()) / 1000;

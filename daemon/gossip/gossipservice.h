@@ -33,6 +33,7 @@ struct GossipSetup {
     QStringList seeds; ///< As in Options.
     std::atomic<bool> *isCutOff = nullptr; ///< If not null, it follows ClusterView::isCutOff.
     std::atomic<bool> *isStale = nullptr; ///< If not null, it follows ClusterView::isStale().
+    bool isIsolated = false; ///< The key of `security` is no cluster key: it is random, and keeps other nodes out.
 };
 
 /// This node's part in the cluster. It runs on a thread of its own ("gossip"), so HTTP load does not delay heartbeats.

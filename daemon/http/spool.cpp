@@ -3,11 +3,14 @@
 
 #include "http/spool.h"
 
+#include "inmemory.h"
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 
 #include <fcntl.h>
+#include <sys/mman.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -32,6 +35,11 @@ Problem noSpoolSpace()
             "another node."};
 }
 
+Problem noSpoolMemory()
+{
+    return {507, "storage-full", "This request is too large for a development node: use a node with a data file."};
+}
+
 Problem spoolFailure(int error)
 {
     if (error == ENOSPC || error == EDQUOT)
@@ -44,7 +52,8 @@ Problem spoolFailure(int error)
 } // namespace
 
 Spool::Spool(const QString &beside)
-    : m_name(QFile::encodeName(QFileInfo(beside).absoluteFilePath() + spoolSuffix))
+    : m_isInMemory(beside == inMemoryFile)
+    , m_name(m_isInMemory ? QByteArray() : QFile::encodeName(QFileInfo(beside).absoluteFilePath() + spoolSuffix))
 {
 }
 
@@ -52,12 +61,15 @@ Spool::~Spool()
 {
     if (m_file < 0)
         return;
-    ::unlink(m_name.constData());
+    if (!m_isInMemory)
+        ::unlink(m_name.constData());
     ::close(m_file);
 }
 
 void Spool::removeLeftovers(const QString &beside)
 {
+    if (beside == inMemoryFile)
+        return;
     const QFileInfo file(beside);
     const QString pattern = file.fileName() + spoolSuffix;
     QDir folder = file.dir();
@@ -69,6 +81,8 @@ void Spool::removeLeftovers(const QString &beside)
 
 std::optional<Problem> Spool::checkSpace(qint64 bytes) const
 {
+    if (m_isInMemory)
+        return m_inFile + bytes > maxInMemoryBytes ? std::optional(noSpoolMemory()) : std::nullopt;
     struct statvfs disk = {};
     if (statvfs(m_name.first(m_name.lastIndexOf('/') + 1).constData(), &disk) != 0)
         return spoolFailure(errno);
@@ -103,12 +117,19 @@ Result<QString, Problem> Spool::fileName()
     return QFile::decodeName(m_name);
 }
 
+void Spool::createFile()
+{
+    m_file = m_isInMemory ? memfd_create("spool", MFD_CLOEXEC) : mkostemp(m_name.data(), O_CLOEXEC);
+    if (m_isInMemory && m_file >= 0)
+        m_name = "/proc/self/fd/" + QByteArray::number(m_file);
+}
+
 std::optional<Problem> Spool::flush()
 {
     if (auto problem = checkSpace(m_buffer.size()))
         return problem;
     if (m_file < 0)
-        m_file = mkostemp(m_name.data(), O_CLOEXEC);
+        createFile();
     if (m_file < 0)
         return spoolFailure(errno);
     while (!m_buffer.isEmpty()) {

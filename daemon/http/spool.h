@@ -23,7 +23,7 @@ class Spool
 public:
     static constexpr qsizetype memoryBytes = 1024 * 1024;
 
-    /// beside: the file whose name the temporary one begins with.
+    /// beside: the file whose name the temporary one begins with. For inMemoryFile, it has no name and is on no disk.
     explicit Spool(const QString &beside);
     ~Spool(); ///< Removes the file.
     Q_DISABLE_COPY_MOVE(Spool)
@@ -42,7 +42,9 @@ public:
 
 private:
     [[nodiscard]] std::optional<Problem> flush();
+    void createFile(); ///< Sets errno if it fails.
 
+    const bool m_isInMemory;
     QByteArray m_name; ///< Until the file exists, the template for mkostemp().
     int m_file = -1;
     qint64 m_inFile = 0;

@@ -98,6 +98,7 @@ struct NodeContext {
     std::function<void()> leave; ///< Makes the node stop as after SIGTERM. Returns at once.
     Copies copies{}; ///< Options::copies.
     bool acceptsKeepAlives = true; ///< Options::acceptsKeepAlives.
+    bool isDev = false; ///< Options::isDev.
     const ChangeCounter *changes = nullptr; ///< Compat(preview): For `behind` and its metrics.
     SchemaChecker *schemaChecker = nullptr;
     LargeRequests *largeRequests = nullptr;

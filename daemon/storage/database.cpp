@@ -3,6 +3,7 @@
 
 #include "storage/database.h"
 
+#include "inmemory.h"
 #include "storage/datafile.h"
 
 #include <QFile>
@@ -59,6 +60,19 @@ Result<Database, StorageError> Database::open(const QString &file, int flags, co
         return database.readError();
     sqlite3_busy_timeout(handle, busyTimeoutMs);
     sqlite3_db_config(handle, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, nullptr);
+    return database;
+}
+
+Result<Database, StorageError> Database::openInMemory(int flags)
+{
+    // Connections share a database of this VFS if its name begins with a slash.
+    auto database = open(u"/nesoi"_s, flags, "memdb");
+    if (!database)
+        return database;
+    database->m_file = inMemoryFile;
+    // It has no write-ahead log, so a reader and a writer wait for each other.
+    constexpr int maxWaitMs = 60'000;
+    sqlite3_busy_timeout(database->handle(), maxWaitMs);
     return database;
 }
 

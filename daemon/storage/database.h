@@ -80,6 +80,8 @@ public:
 
     /// flags: those of sqlite3_open_v2(). vfs: by name; empty: the default.
     [[nodiscard]] static Result<Database, StorageError> open(const QString &file, int flags, const QByteArray &vfs);
+    /// Opens the one database of this process that inMemoryFile stands for. It ends with its last connection.
+    [[nodiscard]] static Result<Database, StorageError> openInMemory(int flags);
 
     [[nodiscard]] sqlite3 *handle() const { return m_handle.get(); }
 

@@ -3,6 +3,7 @@
 
 #include "storage/historyreader.h"
 
+#include "inmemory.h"
 #include "resource/pathfilter.h"
 #include "storage/datafile.h"
 #include "storage/schema.h"
@@ -125,7 +126,8 @@ HistoryReader::HistoryReader(Database &&database, DamageListener foundDamage)
 
 Result<HistoryReader, StorageError> HistoryReader::open(const QString &file, DamageListener foundDamage)
 {
-    auto database = Database::open(resolvedFileName(file), SQLITE_OPEN_READONLY, {});
+    auto database = file == inMemoryFile ? Database::openInMemory(SQLITE_OPEN_READONLY)
+                                         : Database::open(resolvedFileName(file), SQLITE_OPEN_READONLY, {});
     if (!database)
         return database.error();
     HistoryReader reader(*std::move(database), std::move(foundDamage));

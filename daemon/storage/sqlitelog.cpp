@@ -3,6 +3,7 @@
 
 #include "storage/sqlitelog.h"
 
+#include "inmemory.h"
 #include "storage/migration.h"
 
 #include <QFile>
@@ -56,18 +57,20 @@ qint64 fileSize(const QByteArray &file)
     return stat(file.constData(), &status) == 0 ? qint64(status.st_size) : 0;
 }
 
-/// The content of a new data file.
-std::optional<StorageError> fillNew(const QString &file, const SqliteLog::Settings &settings)
+/// Writes the content of a new data file.
+std::optional<StorageError> fillDatabase(Database &database, const SqliteLog::Settings &settings)
 {
-    auto opened = Database::open(file, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, settings.vfs);
-    if (!opened)
-        return opened.error();
-    Database database = *std::move(opened);
     if (!database.run("BEGIN IMMEDIATE") || !schema::create(database)
         || !schema::writeMeta(database, {.node = randomNodeId(), .lacksData = settings.joinsCluster})
         || !database.run("COMMIT") || !database.run("PRAGMA journal_mode = WAL"))
         return database.writeError();
     return std::nullopt;
+}
+
+std::optional<StorageError> fillNew(const QString &file, const SqliteLog::Settings &settings)
+{
+    auto opened = Database::open(file, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, settings.vfs);
+    return opened ? fillDatabase(*opened, settings) : opened.error();
 }
 
 /// Returns what is wrong with the structure of the file, such as wrongly linked pages.
@@ -91,6 +94,8 @@ Change countAsCreated(const RecordPointer &record)
 /// SQLite would go on writing to such files, and a crash would lose these writes.
 std::optional<StorageError> refuseMovedFiles(const Database &database, const QString &file)
 {
+    if (file == inMemoryFile)
+        return std::nullopt;
     int moved = 0;
     sqlite3_file_control(database.handle(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
     if (moved)
@@ -151,7 +156,8 @@ private:
 };
 
 SqliteLog::SqliteLog(const Settings &settings)
-    : m_file(resolvedFileName(settings.file))
+    : m_isInMemory(settings.file == inMemoryFile)
+    , m_file(m_isInMemory ? settings.file : resolvedFileName(settings.file))
     , m_joinsCluster(settings.joinsCluster)
     , m_historyBudget(settings.historyBytes)
 {
@@ -162,6 +168,11 @@ SqliteLog::SqliteLog(const Settings &settings)
 Result<std::unique_ptr<SqliteLog>, StorageError> SqliteLog::open(const Settings &settings, const Loader &loader)
 {
     std::unique_ptr<SqliteLog> log(new SqliteLog(settings));
+    if (log->m_isInMemory) {
+        if (auto error = log->createInMemory(settings))
+            return *std::move(error);
+        return log;
+    }
     auto lock = lockDataFile(log->m_file, MissingLock::Create);
     if (!lock)
         return lock.error();
@@ -231,6 +242,21 @@ Result<SqliteLog::CheckReport, StorageError> SqliteLog::checkWhileInUse(const Se
     if (const auto error = log.read(settings, countAsCreated))
         return *error;
     return CheckReport{.exists = true, .records = log.m_counters.liveRows, .isUsed = log.isUsed()};
+}
+
+std::optional<StorageError> SqliteLog::createInMemory(const Settings &settings)
+{
+    auto opened = Database::openInMemory(SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE);
+    if (!opened)
+        return opened.error();
+    Database &database = m_database.emplace(*std::move(opened));
+    if (auto error = fillDatabase(database, settings))
+        return error;
+    if (!database.run(tuning) || !database.run("BEGIN IMMEDIATE"))
+        return database.readError();
+    m_version = schema::currentVersion;
+    const auto error = readMeta(settings);
+    return error ? error : commitStart(settings.now);
 }
 
 /// Begins the transaction for reading everything. commitStart() or leaveNoTrace() ends it.
@@ -663,6 +689,8 @@ std::optional<StorageError> SqliteLog::eraseSecrets()
     if (auto error = m_replacedSecrets.empty() ? std::nullopt : erase(m_replacedSecrets, m_meta))
         return error;
     m_replacedSecrets.clear();
+    if (m_isInMemory) // It has no write-ahead log, and a longer busy timeout.
+        return checkpoint();
     constexpr int waitForReadersMs = 20; // All writes wait, too. A backup may read for minutes.
     sqlite3_busy_timeout(m_database->handle(), waitForReadersMs);
     auto error = checkpoint();
@@ -732,11 +760,13 @@ SqliteLog::Statistics SqliteLog::statistics() const
 
 qint64 SqliteLog::fileBytes() const
 {
-    return fileSize(m_nativeFile) + fileSize(m_nativeFile + "-wal");
+    return m_isInMemory ? 0 : fileSize(m_nativeFile) + fileSize(m_nativeFile + "-wal");
 }
 
 qint64 SqliteLog::diskFreeBytes() const
 {
+    if (m_isInMemory)
+        return maxInMemoryBytes;
     struct statvfs disk = {};
     return statvfs(m_nativeFile.constData(), &disk) == 0 ? qint64(disk.f_bavail * disk.f_frsize) : 0;
 }

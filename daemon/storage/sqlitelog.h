@@ -46,7 +46,7 @@ class SqliteLog
 {
 public:
     struct Settings {
-        QString file;
+        QString file; ///< With inMemoryFile, nothing is on disk.
         qint64 historyBytes = 64 * 1024 * 1024; ///< Superseded rows are pruned beyond this much.
         bool hasClusterKey = false; ///< The node has a cluster key. The file remembers this.
         bool mayLoseKey = false; ///< Without a key, also open the file of a node that had one.
@@ -152,6 +152,7 @@ private:
     class LoadedRecords;
 
     explicit SqliteLog(const Settings &settings);
+    [[nodiscard]] std::optional<StorageError> createInMemory(const Settings &settings);
     [[nodiscard]] std::optional<StorageError> openExisting(const QByteArray &vfs);
     [[nodiscard]] std::optional<StorageError> readVersion();
     [[nodiscard]] std::optional<StorageError> migrate(const Settings &settings);
@@ -177,6 +178,7 @@ private:
     void overwriteTail();
 
     Descriptor m_lock; ///< Declared before the database, so that it is released after it.
+    const bool m_isInMemory;
     const QString m_file;
     bool m_hadWal = false;
     bool m_hadSharedMemory = false;

@@ -572,6 +572,7 @@ Batch::Context Writer::Private::batchContext()
             .maxStorage = settings.maxStorage,
             .memory = settings.measureMemory(),
             .acceptsTokens = acceptsTokens,
+            .acceptsOpenSecrets = settings.acceptsOpenSecrets,
             .isDiskFailing = disk.isFailing(),
             .owed = owed};
 }

@@ -62,6 +62,7 @@ public:
         /// Called for each batch, on any thread. Clients' writes are also refused if the memory runs short.
         std::function<MemoryUse()> measureMemory = [] { return MemoryUse(); };
         RefreshBatcher::Settings refreshes{};
+        bool acceptsOpenSecrets = false; ///< See Batch::Context.
     };
 
     /// Opens the data file and loads it into the store, on the calling thread. clock: must outlive the Writer.

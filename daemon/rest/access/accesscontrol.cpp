@@ -44,6 +44,21 @@ QByteArray dnsNameOf(QByteArrayView host)
     return name.contains('.') && !isAddress ? name : QByteArray();
 }
 
+/// Refuses all that a web page could send to a development node, which shows its secrets without a token. Unlike
+/// AccessControl::isMisdirected(), this does not depend on recognizing the browser of a page that uses DNS rebinding.
+std::optional<Problem> protectDevNode(const Request &request)
+{
+    const QByteArray site = request.field("Sec-Fetch-Site").value_or(QByteArray());
+    if (request.field("Origin") || site == "cross-site" || site == "same-site")
+        return Problem{403, "web-page", "A development node serves no web pages: send the request with nesoi or curl."};
+    // The public DNS has no names below these two. Containers know their host as host.docker.internal or similar.
+    const QByteArray name = dnsNameOf(request.head.host);
+    if (name.isEmpty() || name.endsWith(".localhost") || name.endsWith(".internal"))
+        return std::nullopt;
+    return Problem{421, "unknown-host",
+                   "A development node is not served under the name " + name + ": use its address, or localhost."};
+}
+
 QByteArrayList ownNames(const QByteArray &publicUrl)
 {
     const QByteArray machine = QSysInfo::machineHostName().toLower().toUtf8();
@@ -211,6 +226,8 @@ Result<TokenPointer, Problem> AccessControl::authorize(const Request &request, A
                                                        const std::optional<ResourcePath> &resource)
 {
     const RequestHead &head = request.head;
+    if (auto problem = m_node.isDev ? protectDevNode(request) : std::nullopt)
+        return *std::move(problem);
     if (!head.isReading() && request.field("Origin"))
         return foreignPage();
     static const TokenPointer withoutRights = std::make_shared<const Token>();

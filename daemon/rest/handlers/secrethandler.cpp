@@ -25,17 +25,22 @@ namespace
 
 constexpr size_t maxValuesPerRequest = 50;
 
+bool refusesSecrets(const ApiCall &call)
+{
+    return !call.access && !call.node.isDev;
+}
+
 Problem secretsNeedClusterKey()
 {
     return {403, "open-mode",
             "This node runs in open mode, in which every client could read every secret: start the nodes with a "
-            "cluster key and a secrets key first."};
+            "cluster key and a secrets key first. For development, use nesoid --dev."};
 }
 
 /// Refuses conditions, too: a version is a new record each time, so they could not mean what the client expects.
 std::optional<Problem> checkSecretWrite(const ApiCall &call)
 {
-    if (!call.access)
+    if (refusesSecrets(call))
         return secretsNeedClusterKey();
     if (call.request.field("If-Match") || call.request.field("If-None-Match"))
         return Problem{400, "bad-condition", "A version of a secret never changes, so its writes take no condition."};
@@ -46,12 +51,12 @@ std::optional<Problem> checkSecretWrite(const ApiCall &call)
 Result<std::vector<RecordPointer>, Problem> readSecrets(const ApiCall &call, const SecretKeys &keys,
                                                         const SecretPins &versions)
 {
-    if (!call.access)
+    if (refusesSecrets(call))
         return secretsNeedClusterKey();
     std::vector<RecordPointer> records;
     for (const auto &[name, id] : versions) {
         const ResourcePath secret = *ResourcePath::secrets().member(QByteArrayView(name));
-        const auto missing = missingRightTo(Right::Read, call.access->rules, secret);
+        const auto missing = call.access ? missingRightTo(Right::Read, call.access->rules, secret) : std::nullopt;
         const auto record = missing ? forbidden(*call.access, *missing) : findSecretVersion(call.node.store, name, id);
         const auto value = record ? decryptSecret(keys, *record) : record.error();
         if (!value) {
@@ -114,7 +119,7 @@ std::optional<Response> getSecretValue(const ApiCall &call)
     const std::string name(asStd(call.resource->collection().name()));
     const std::string_view wanted = asStd(call.resource->name());
     const std::string id = wanted == "latest" ? latestSecretVersion(call.node.store, name) : std::string(wanted);
-    if (id.empty() && call.access)
+    if (id.empty() && !refusesSecrets(call))
         return Response::of(noSecret(name));
     const auto keys = call.node.secretKeys.get();
     const auto records = readSecrets(call, *keys, {{name, id}});
@@ -153,7 +158,8 @@ std::optional<Response> deleteSecretVersion(const ApiCall &call)
     const auto isForced = call.target.flag("force");
     if (const auto problem = isForced ? checkSecretWrite(call) : isForced.error())
         return Response::of(*problem);
-    if (const auto missing = *isForced ? missingRightTo(Right::Write, call.access->rules, secret) : std::nullopt)
+    if (const auto missing
+        = *isForced && call.access ? missingRightTo(Right::Write, call.access->rules, secret) : std::nullopt)
         return Response::of(forbidden(*call.access, *missing));
     const auto record = findSecretVersion(call.node.store, asStd(secret.name()), asStd(path.name()));
     if (!record)

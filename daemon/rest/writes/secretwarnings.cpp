@@ -5,7 +5,6 @@
 
 #include "common/files/editing/secretvalues.h"
 #include "common/files/formats/configfile.h"
-#include "rest/access/accesscontrol.h"
 #include "rest/access/tokenindex.h"
 #include "rest/writes/pinning.h"
 #include "secrets/secretversion.h"
@@ -54,7 +53,7 @@ SecretValues findReadableValues(const NodeContext &node, const TokenPointer &acc
     SecretValues values;
     for (const auto &[name, id] : pins) {
         const auto secret = ResourcePath::secrets().member(QByteArrayView(name));
-        if (!access || !secret || missingRightTo(Right::Read, access->rules, *secret))
+        if (!secret || !mayRead(access, secret->text()))
             continue;
         const auto record = findSecretVersion(node.store, name, id);
         if (const auto value = record ? decryptSecret(*node.secretKeys.get(), *record) : record.error())
