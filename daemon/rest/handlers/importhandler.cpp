@@ -6,6 +6,7 @@
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
 #include "rest/writes/pinning.h"
+#include "rest/writes/secretwarnings.h"
 #include "rest/writes/uploadslips.h"
 #include "store/exportreader.h"
 
@@ -49,6 +50,13 @@ private:
     SomePaths m_emptied;
     SomePaths m_ambiguous; ///< Applications whose files have warnings.
 };
+
+QByteArray explainTextReferences(const NodeContext &node)
+{
+    if (hasSecrets(node))
+        return "it has no pin. If it means a secret, store that, and then run nesoi apply.";
+    return QByteArray("this node cannot store secrets. ") + adviceWithoutSecrets;
+}
 
 /// interruption: receives why the reader gets no more input.
 ExportReader Import::openReader(const Spool &file, std::optional<Problem> &interruption)
@@ -101,11 +109,9 @@ std::optional<Problem> Import::read(const Spool &file)
                     "The file removes all keys from the configuration of " + m_emptied.toText()
                         + ". Once it is imported, nesoi undo brings them back.");
     if (!m_unpinned.isEmpty())
-        m_pass.warn(
-            "text-reference",
-            "The programs of " + m_unpinned.toText()
-                + " get a reference as ordinary text, because it has no pin. If it means a secret, store that, and "
-                  "then run nesoi apply.");
+        m_pass.warn("text-reference",
+                    "The programs of " + m_unpinned.toText() + " get a reference as ordinary text, because "
+                        + explainTextReferences(m_node));
     if (!m_unsigned.isEmpty())
         m_pass.warn("unsigned-hooks",
                     "An export has no secrets, so notifications of " + m_unsigned.toText()
@@ -177,7 +183,7 @@ std::optional<Problem> Import::write(PendingWrite &&change)
         m_mismatches.add(path.text());
     if (path.kind() == ResourceKind::Application && hasWarnings(document, change.access))
         m_ambiguous.add(path.text());
-    if (path.kind() == ResourceKind::Application && hasUnpinnedReference(document.text) && hasSecrets(m_node))
+    if (path.kind() == ResourceKind::Application && hasUnpinnedReference(document.text))
         m_unpinned.add(path.text());
     if (path.kind() == ResourceKind::Application && removesAllKeys(m_node.store, document))
         m_emptied.add(path.text());

@@ -5,6 +5,7 @@
 
 #include "common/files/editing/secretvalues.h"
 #include "common/files/formats/configfile.h"
+#include "resource/somenames.h"
 #include "rest/access/tokenindex.h"
 #include "rest/writes/pinning.h"
 #include "secrets/secretversion.h"
@@ -62,13 +63,29 @@ SecretValues findReadableValues(const NodeContext &node, const TokenPointer &acc
     return values;
 }
 
+ApiWarnings warnOfUnresolvableReferences(const Document &application, bool isCheck)
+{
+    SomeNames<3> references;
+    for (const std::string &name : secretsReferredInText(application.text))
+        references.add(toByteArray(std::string(secretReferenceStart) + name + ')'));
+    if (references.isEmpty())
+        return {};
+    ApiWarning warning = warningOf("text-reference",
+                                   "This node cannot store secrets, so a program will get the text "
+                                       + references.toText() + " instead of a value. " + adviceWithoutSecrets);
+    warning.isAdvisory = isCheck; // A job may check the files of production with such a node.
+    return {warning};
+}
+
 } // namespace
 
 ApiWarnings warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access, const Document &application,
                                 bool isCheck)
 {
-    if (application.path.kind() != ResourceKind::Application || !mentionsSecrets(application.text) || !hasSecrets(node))
+    if (application.path.kind() != ResourceKind::Application || !mentionsSecrets(application.text))
         return {};
+    if (!hasSecrets(node))
+        return warnOfUnresolvableReferences(application, isCheck);
     MemoryReservation memory(node.memory);
     if (memory.waitFor(memoryToTrySecrets(application.text))) // Instances warn, too.
         return {};

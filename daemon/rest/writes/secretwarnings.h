@@ -11,7 +11,11 @@
 namespace nesoi
 {
 
-/// Returns the warnings for a client that writes an application. The application has its pins.
+inline constexpr char adviceWithoutSecrets[]
+    = "Start the nodes with a cluster key and a secrets key, or use nesoid --dev for development.";
+
+/// Returns the warnings for a client that writes an application. The application has its pins. On a node without
+/// secrets, the warning is that its references stay text.
 /// isCheck: those about what may be intended are advisory or left out, so that they do not fail --strict.
 [[nodiscard]] ApiWarnings warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access,
                                               const Document &application, bool isCheck = false);
