@@ -8,7 +8,7 @@ set_target_properties(nesoi-common PROPERTIES AUTOMOC OFF)
 nesoi_options(nesoi-common)
 target_include_directories(nesoi-common PUBLIC ${PROJECT_SOURCE_DIR}/core)
 target_include_directories(nesoi-common SYSTEM PRIVATE ${NESOI_YAML_INCLUDE} ${NESOI_TOML_INCLUDE} ${DTL_INCLUDE_DIR})
-target_link_libraries(nesoi-common PRIVATE yaml) # By its name, so that -static picks the archive.
+target_link_libraries(nesoi-common PRIVATE pcre2-8 yaml) # By their names, so that -static picks the archives.
 
 # itemchanges.cpp says why dtl needs this.
 target_compile_options(nesoi-common PRIVATE

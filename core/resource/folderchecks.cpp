@@ -4,10 +4,8 @@
 #include "resource/folderchecks.h"
 
 #include "common/api/warnings/filewarnings.h"
-#include "common/files/patches/patches.h"
 #include "common/values/jsonsyntax.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -37,28 +35,16 @@ struct FolderParser {
             problem.detail.prepend(toByteArray(name + ": "));
             return problem;
         }
-        if (file.format == ConfigFormat::Yaml)
-            aliasBytes
-                += std::max(printCompact(parsed->source.values).size(), 2 * file.text.size()) - 2 * file.text.size();
+        aliasBytes += bytesOfAliases(file, parsed->source.values);
         if (aliasBytes > fileParseLimits(limits).maxAliasBytes)
-            return Problem{413, "body-too-large",
-                           "The aliases in the YAML files of a folder may copy only as much as those of one file: use "
-                           "fewer, or store the files with format=text."};
+            return Problem{413, "body-too-large", tooManyAliases};
         if (hasPrivateKey(file.text))
-            warnings.insert(warnings.begin(), warnOfPrivateKey().inFile(name));
+            warnings.insert(warnings.begin(), ApiWarning::of("private-key", privateKeyWarning).inFile(name));
         if (warnings.size() < maxWarnings) {
             for (const ApiWarning &warning : toApiWarnings(findWarnings(parsed->file, parsed->source)))
                 warnings.push_back(warning.inFile(name));
         }
         return std::nullopt;
-    }
-
-    static ApiWarning warnOfPrivateKey()
-    {
-        return ApiWarning::of("private-key",
-                              "It has a private key, which all readers of the application and of its history can see. "
-                              "Store the file with nesoi secret put NAME --exact < FILE, and replace its content with "
-                              "nesoi-secret(NAME).");
     }
 };
 
@@ -89,6 +75,14 @@ Problem problemOf(const FolderError &error)
 {
     return {error.isOverLimit ? 413 : 400, error.isOverLimit ? "body-too-large" : "bad-folder",
             toByteArray(error.detail)};
+}
+
+Problem problemOf(const PatchRefusal &refusal)
+{
+    if (refusal.cause == PatchRefusal::Cause::TooMany)
+        return {413, "body-too-large", toByteArray(refusal.detail)};
+    return {400, refusal.cause == PatchRefusal::Cause::Reference ? "bad-reference" : "bad-patch",
+            toByteArray(refusal.detail), "/for" + pointerStep(toByteArray(refusal.label))};
 }
 
 Result<FileMembers, Problem> makeFolderMembers(const ConfigValue &entries, const DocumentLimits &limits)
@@ -132,26 +126,8 @@ std::optional<Problem> tryFolderPatches(const ConfigValue &patches, ConfigValue 
 {
     if (patches.type != ConfigValue::Type::Object)
         return Problem{400, "bad-patch", "`for` of a folder must be an object with a patch for each label.", "/for"};
-    constexpr size_t effortPerFile = 100;
-    size_t effort = 0;
-    for (ConfigValue &entry : entries.children) { // Only the paths matter, and each patch needs a copy.
-        entry = {.type = ConfigValue::Type::String, .key = entry.key};
-        effort += patches.children.size() * (effortPerFile + entry.key.size());
-    }
-    if (effort > maxPatchedBytes)
-        return Problem{413, "body-too-large",
-                       "The folder has too many patches for its number of files: move the files that differ into an "
-                       "application of their own."};
-    for (const ConfigValue &patch : patches.children) {
-        ConfigValue patched = entries;
-        applyMergePatch(patched, patch);
-        if (const auto files = filesOfFolder(patched); !files)
-            return Problem{
-                400, "bad-patch",
-                toByteArray("The patch for " + abbreviate(patch.key) + " cannot be applied. " + files.error().detail),
-                "/for" + pointerStep(toByteArray(patch.key))};
-    }
-    return std::nullopt;
+    const std::optional<PatchRefusal> refusal = findUnfitFolderPatch(std::move(entries), patches.children);
+    return refusal ? std::optional(problemOf(*refusal)) : std::nullopt;
 }
 
 } // namespace nesoi

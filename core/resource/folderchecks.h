@@ -4,6 +4,7 @@
 #pragma once
 
 #include "common/files/formats/folder.h"
+#include "common/files/patches/patchcheck.h"
 #include "resource/application.h"
 
 // What nodes check in an application that is a folder (docs/reference/folders.md).
@@ -19,6 +20,7 @@ namespace nesoi
                                                     bool becomesFolder);
 
 [[nodiscard]] Problem problemOf(const FolderError &error);
+[[nodiscard]] Problem problemOf(const PatchRefusal &refusal);
 
 /// Checks the entries of a folder, and parses its files. Their warnings become ParsedFile::warnings.
 [[nodiscard]] Result<FileMembers, Problem> makeFolderMembers(const ConfigValue &entries, const DocumentLimits &limits);

@@ -3,17 +3,17 @@
 
 #pragma once
 
+#include "common/schema/jsonschema.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"
 #include "result.h"
-#include "schema/jsonschema.h"
 
 #include <QByteArrayView>
 
 #include <optional>
 #include <string>
 
-// Applies schemas to applications, and words the results for clients (docs/guides/schemas.md).
+// Words the results of schemas for clients (docs/guides/schemas.md).
 
 namespace nesoi
 {
@@ -26,8 +26,7 @@ namespace nesoi
 [[nodiscard]] std::optional<Problem> findViolations(const JsonSchema &schema, const ResourcePath &path,
                                                     QByteArrayView text, SchemaBudget &budget);
 
-/// Returns a warning if a schema has rules for keys that do not apply, because `config` is no object. It compiles
-/// nothing, and is quick. The result means nothing if the application violates the schema. Texts may be empty.
+/// Does the same as its namesake in applicationcheck.h, for texts. They may be empty.
 [[nodiscard]] std::optional<std::string> warnOfSkippedRules(QByteArrayView schemaText, QByteArrayView applicationText);
 
 } // namespace nesoi

@@ -3,10 +3,9 @@
 
 #include "secrets/pins.h"
 
-#include "common/files/editing/secretvalues.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/formats/format.h"
-#include "common/files/patches/instanceconfig.h"
+#include "common/files/patches/referencecheck.h"
 #include "resource/folderchecks.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/proposal.h"
@@ -23,17 +22,6 @@ namespace nesoi
 
 namespace
 {
-
-constexpr size_t maxPins = 256;
-
-bool hasMalformedReferenceIn(const ConfigValue &value)
-{
-    size_t starts = 0;
-    for (size_t at = 0; (at = value.text.find(secretReferenceStart, at)) != std::string::npos; ++at)
-        ++starts;
-    return starts > findSecretReferences(value.text).size() || value.key.contains(secretReferenceStart)
-        || std::ranges::any_of(value.children, hasMalformedReferenceIn);
-}
 
 /// For a write of an application, 404 and 410 would say that the application is missing.
 Problem asConflict(Problem problem)
@@ -128,81 +116,6 @@ private:
     std::optional<SecretNames> m_inBase;
 };
 
-/// Refuses a file in which a program would get a reference, or which no instance could deliver.
-class ReferenceCheck
-{
-public:
-    /// referred: the keys of the references in the values. pins: with the marks.
-    ReferenceCheck(const SecretNames &referred, const SecretPins &pins, QByteArrayView base)
-        : m_referred(referred)
-        , m_pins(pins)
-    {
-        for (const SecretReference &reference : findSecretReferences(asStd(base)))
-            m_inBase.insert(reference.key);
-    }
-
-    [[nodiscard]] std::optional<Problem> ofApplication(const ConfigValue &document) const
-    {
-        if (isFolder(document)) {
-            auto problem = ofEntries(document.at("config"));
-            for (const ConfigValue &patch : document.at("for").children)
-                problem = problem ? problem : ofEntries(patch);
-            return problem;
-        }
-        const EffectiveFile effective = effectiveFile(document).value_or(EffectiveFile());
-        if (auto problem = ofBinaryReferences(effective.file, m_referred))
-            return problem;
-        return effective.source == EffectiveFile::Source::File ? ofText(effective.file) : std::nullopt;
-    }
-
-private:
-    [[nodiscard]] std::optional<Problem> ofEntries(const ConfigValue &entries) const
-    {
-        for (const ConfigValue &entry : entries.children) {
-            const auto file = referenceKeysIn(entry).empty() ? std::nullopt : fileOfEntry(entry);
-            if (!file)
-                continue;
-            auto problem = ofBinaryReferences(*file, referenceKeysIn(InstanceConfig::ofFile(*file).values));
-            problem = problem ? problem : ofText(*file);
-            if (problem) {
-                problem->detail.prepend(toByteArray(entry.key + ": "));
-                return problem;
-            }
-        }
-        return std::nullopt;
-    }
-
-    [[nodiscard]] std::optional<Problem> ofBinaryReferences(const ConfigFile &file, const SecretNames &keys) const
-    {
-        for (const std::string &key : keys) {
-            if (encodingOfKey(key) == binaryEncoding && m_pins.contains(key) && binaryReferenceOf(file) != key)
-                return Problem{400, "bad-reference",
-                               "A reference with base64-decode must be the whole of a file with the format text: give "
-                               "it an application of its own, or a file in a folder."};
-        }
-        return std::nullopt;
-    }
-
-    /// The values do not show a reference in a key that occurs again, so this reads the text.
-    [[nodiscard]] std::optional<Problem> ofText(const ConfigFile &file) const
-    {
-        SecretNames names;
-        for (const SecretReference &reference : findSecretReferences(file.text)) {
-            const bool isNew = !m_referred.contains(reference.key) && !m_inBase.contains(reference.key);
-            if (isNew || m_pins.contains(reference.key))
-                names.emplace(reference.key);
-        }
-        const std::string_view cause = names.empty() ? "" : whyReferencesAreUnusable(file, names);
-        if (cause.empty())
-            return std::nullopt;
-        return Problem{400, "bad-reference", "A secret cannot be written into this file. " + toByteArray(cause)};
-    }
-
-    const SecretNames &m_referred;
-    const SecretPins &m_pins;
-    std::set<std::string_view> m_inBase;
-};
-
 Result<Document, Problem> withPins(const Document &application, const SecretPins &pins)
 {
     auto object = parseCanonicalObject(application.text, maxStoredDepth, KeyOrder::Kept);
@@ -249,7 +162,7 @@ Result<SecretPins, Problem> choosePinsAndMarks(const Store &store, PinChooser ch
         if (const auto version = findSecretVersion(store, name, *id); !version)
             return asConflict(version.error());
         if (pins.emplace(name, *id); pins.size() > maxPins)
-            return Problem{400, "bad-pin", "An application can refer to at most 256 secrets: split it."};
+            return Problem{400, "bad-pin", tooManySecrets};
         if (key != name)
             marks.emplace(key, resolvedMark);
     }
@@ -312,10 +225,11 @@ Result<Document, Problem> pinSecrets(const Store &store, Document application, c
     if (!chosen)
         return chosen.error();
     const SecretPins &pins = *chosen;
-    if (auto problem = choice.hasSecrets && !choice.isLenient
-            ? ReferenceCheck(keys, pins, base ? base->body() : QByteArrayView()).ofApplication(document)
+    if (const auto refusal = choice.hasSecrets && !choice.isLenient
+            ? findUnusableReference(document, keys, pins, base ? asStd(base->body()) : std::string_view())
             : std::nullopt)
-        return *std::move(problem);
+        return Problem{400, "bad-reference",
+                       toByteArray((refusal->entry.empty() ? "" : refusal->entry + ": ") + refusal->detail)};
     // Without secrets, a field of this name is the user's own.
     const bool hasOwnField = !choice.hasSecrets && secretPinsOf(document).empty();
     if (pins.empty() && (hasOwnField || !document.find(secretPinsMember)))
@@ -336,12 +250,7 @@ SecretPins failedLatestVersions(const Store &store, const Record &application, b
 
 bool hasMalformedReference(QByteArrayView text)
 {
-    if (!mentionsSecrets(text))
-        return false;
-    const ConfigValue document = parseJsonOrNull(asStd(text));
-    const ConfigValue &config = document.at("config");
-    return (isFolder(document) ? hasMalformedReferenceIn(withParsedFiles(config)) : hasMalformedReferenceIn(config))
-        || hasMalformedReferenceIn(document.at("for"));
+    return mentionsSecrets(text) && hasMalformedReference(parseJsonOrNull(asStd(text)));
 }
 
 bool hasUnpinnedReference(QByteArrayView text)

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "common/files/formats/format.h"
+#include "common/schema/jsonschema.h"
 #include "common/text/encoding.h"
 #include "fuzzing.h"
-#include "schema/jsonschema.h"
 
 using namespace nesoi;
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "common/files/formats/format.h"
+#include "common/schema/proposal.h"
 #include "resource/schemaviolations.h"
-#include "schema/proposal.h"
 
 #include <QTest>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "common/files/formats/format.h"
+#include "common/schema/jsonschema.h"
 #include "needs.h"
-#include "schema/jsonschema.h"
 
 #include <QDir>
 #include <QFile>

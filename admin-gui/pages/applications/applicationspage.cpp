@@ -5,6 +5,7 @@
 
 #include "client/transport/clusterclient.h"
 #include "common/files/formats/format.h"
+#include "common/schema/proposal.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/form/patchbar.h"
@@ -21,7 +22,6 @@
 #include "pages/applications/instancestab.h"
 #include "pages/applications/rolloutview.h"
 #include "resource/canonicaljson.h"
-#include "schema/proposal.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"

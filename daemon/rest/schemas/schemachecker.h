@@ -3,9 +3,9 @@
 
 #pragma once
 
+#include "common/schema/jsonschema.h"
 #include "http/workingmemory.h"
 #include "rest/checkqueue.h"
-#include "schema/jsonschema.h"
 #include "store/schemacheck.h"
 #include "store/writerequest.h"
 

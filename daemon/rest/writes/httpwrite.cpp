@@ -3,6 +3,7 @@
 
 #include "rest/writes/httpwrite.h"
 
+#include "common/files/patches/referencecheck.h"
 #include "common/text/versionname.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
@@ -145,10 +146,7 @@ ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArra
                                      "This change removes all keys of the configuration. Once it is stored, nesoi undo "
                                          + document.path.text() + " brings them back."));
     if (hasMalformedReference(document.text) && hasSecrets(call.node))
-        warnings.push_back(warningOf("text-reference",
-                                     "A program will get the text nesoi-secret( as it is. A reference must stand in a "
-                                     "value, as nesoi-secret(NAME) without quotes, blanks or slashes. Its filter can "
-                                     "be url, json, xml or base64-decode."));
+        warnings.push_back(warningOf("text-reference", malformedReferenceWarning));
     if (const auto skipped = warnOfSchema(call.node, schema, document.text))
         warnings.push_back(*skipped);
     std::ranges::move(takeWarnings(document, schema), std::back_inserter(warnings));

@@ -3,8 +3,6 @@
 
 #include "rest/writes/patchrules.h"
 
-#include "common/files/editing/excerpts.h"
-#include "common/files/editing/secretvalues.h"
 #include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
 #include "common/files/patches/writtenvalues.h"
@@ -14,6 +12,7 @@
 #include "instances/countingservices.h"
 #include "instances/oldclients.h"
 #include "resource/application.h"
+#include "resource/folderchecks.h"
 #include "resource/somenames.h"
 #include "rest/writes/pinning.h"
 
@@ -44,25 +43,6 @@ QByteArray oldInstancesWith(const NodeContext &node, const ResourcePath &applica
     return found.toText();
 }
 
-std::optional<Problem> tryPatch(const ConfigFile &file, const ConfigValue &patch, const SecretPins &pins)
-{
-    const QByteArray pointer = "/for" + pointerStep(toByteArray(patch.key));
-    InstanceConfig patched = InstanceConfig::ofFile(file);
-    if (const auto cause = patched.applyPatches({patch}))
-        return Problem{400, "bad-patch", toByteArray(*cause), pointer};
-    // Without a spelling, a reference gets the quotes that its secret needs.
-    SecretNames keys = patch.spelling.empty() ? SecretNames() : referenceKeysIn(patch);
-    std::erase_if(keys, [&pins](const std::string &key) { return !pins.contains(secretOfKey(key)); });
-    const std::string_view cause = keys.empty() ? "" : whyReferencesAreUnusable(patched.file, keys);
-    if (cause.empty())
-        return std::nullopt;
-    return Problem{400, "bad-reference",
-                   "A secret cannot be written into the patch for " + toByteArray(abbreviate(patch.key)) + ". "
-                       + toByteArray(cause),
-                   pointer};
-}
-
-/// Tries each patch alone, because a node does not know which labels an instance will have.
 std::optional<Problem> tryPatches(QByteArrayView text, QByteArrayView base, std::vector<ConfigValue> patches,
                                   const PatchNames &changed)
 {
@@ -73,12 +53,8 @@ std::optional<Problem> tryPatches(QByteArrayView text, QByteArrayView base, std:
     const ConfigFile before = storedFile(base).value_or(EffectiveFile()).file;
     if (before.format == file.format && before.encoding == file.encoding && before.text == file.text)
         std::erase_if(patches, [&changed](const ConfigValue &patch) { return !changed.contains(patch.key); });
-    std::optional<Problem> problem;
-    forEachExcerpt(file, patches, [&](const ConfigValue &patch, const ConfigFile &excerpt) {
-        if (!problem && tryPatch(excerpt, patch, config.pins))
-            problem = tryPatch(file, patch, config.pins);
-    });
-    return problem;
+    const std::optional<PatchRefusal> refusal = findUnfitPatch(file, patches, config.pins);
+    return refusal ? std::optional(problemOf(*refusal)) : std::nullopt;
 }
 
 /// The patches that a write adds or changes. An old program that has come later must not block other changes.

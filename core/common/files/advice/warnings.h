@@ -48,6 +48,7 @@ struct FileWarning {
 
     /// Returns English sentences that begin with "Line 3", name both readings, and say what to do.
     [[nodiscard]] std::string message() const;
+    [[nodiscard]] std::string explanation() const; ///< The same without the line and the key.
 
     bool operator==(const FileWarning &) const = default;
 };

@@ -66,8 +66,12 @@ std::string readingsOf(const FileWarning &warning)
 
 std::string FileWarning::message() const
 {
-    std::string text
-        = "Line " + std::to_string(line) + (key.empty() ? "" : " (" + key + ')') + ": " + readingsOf(*this);
+    return "Line " + std::to_string(line) + (key.empty() ? "" : " (" + key + ')') + ": " + explanation();
+}
+
+std::string FileWarning::explanation() const
+{
+    std::string text = readingsOf(*this);
     if (more > 0)
         text += " The file has " + std::to_string(more) + " more of this kind.";
     return text;

@@ -171,6 +171,13 @@ bool hasPrivateKey(std::string_view text)
     return false;
 }
 
+std::size_t bytesOfAliases(const ConfigFile &file, const ConfigValue &values)
+{
+    const std::size_t withoutAliases = 2 * file.text.size();
+    return file.format == ConfigFormat::Yaml ? std::max(printCompact(values).size(), withoutAliases) - withoutAliases
+                                             : 0;
+}
+
 ConfigValue withParsedFiles(ConfigValue entries)
 {
     for (ConfigValue &entry : entries.children) {

@@ -63,6 +63,14 @@ struct FolderError {
 
 /// Returns whether the text of a file has a private key in PEM, and not only a reference to one.
 [[nodiscard]] bool hasPrivateKey(std::string_view text);
+inline constexpr char privateKeyWarning[]
+    = "It has a private key, which all readers of the application and of its history can see. Store the file with "
+      "nesoi secret put NAME --exact < FILE, and replace its content with nesoi-secret(NAME).";
+
+/// Returns what the aliases of YAML add to a file. All files of a folder share one ParseLimits::maxAliasBytes.
+[[nodiscard]] std::size_t bytesOfAliases(const ConfigFile &file, const ConfigValue &values);
+inline constexpr char tooManyAliases[] = "The aliases in the YAML files of a folder may copy only as much as those of "
+                                         "one file: use fewer, or store the files with format=text.";
 
 /// Returns the entries of a folder or a patch with each file replaced by its values. An invalid file gives its text.
 [[nodiscard]] ConfigValue withParsedFiles(ConfigValue entries);

@@ -4,9 +4,9 @@
 #include "common/files/schemas/schemalinks.h"
 
 #include "common/text/webencoding.h"
+#include "common/values/jsonpointer.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace nesoi
 {
@@ -17,18 +17,8 @@ namespace
 /// Returns the value that a JSON pointer (RFC 6901) names, or null.
 const ConfigValue *followJsonPointer(const ConfigValue *value, std::string_view pointer)
 {
-    while (value && pointer.starts_with('/')) {
-        std::string key;
-        for (pointer.remove_prefix(1); !pointer.empty() && pointer[0] != '/'; pointer.remove_prefix(1)) {
-            const bool isEscape = pointer.starts_with("~0") || pointer.starts_with("~1");
-            key += isEscape && pointer[1] == '1' ? '/' : pointer[0];
-            pointer.remove_prefix(isEscape ? 1 : 0);
-        }
-        std::size_t index = value->children.size();
-        if (value->type == ConfigValue::Type::Array)
-            std::from_chars(key.data(), key.data() + key.size(), index);
-        value = index < value->children.size() ? &value->children[index] : value->find(key);
-    }
+    while (value && pointer.starts_with('/'))
+        value = followPointerStep(*value, takePointerStep(pointer));
     return value;
 }
 

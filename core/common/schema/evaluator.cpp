@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/evaluator.h"
+#include "common/schema/evaluator.h"
 
 #include "common/files/formats/format.h"
+#include "common/schema/assertions.h"
+#include "common/schema/checkrun.h"
+#include "common/schema/compiledschema.h"
+#include "common/schema/place.h"
 #include "common/text/encoding.h"
-#include "schema/assertions.h"
-#include "schema/checkrun.h"
-#include "schema/compiledschema.h"
-#include "schema/place.h"
 
 #include <algorithm>
 #include <string>

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/jsonschema.h"
+#include "common/schema/jsonschema.h"
 
 #include "common/files/formats/format.h"
-#include "schema/compiledschema.h"
-#include "schema/compiler.h"
-#include "schema/evaluator.h"
+#include "common/schema/compiledschema.h"
+#include "common/schema/compiler.h"
+#include "common/schema/evaluator.h"
 
 namespace nesoi
 {

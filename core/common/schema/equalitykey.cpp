@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/equalitykey.h"
+#include "common/schema/equalitykey.h"
 
-#include "schema/decimal.h"
+#include "common/schema/decimal.h"
 
 #include <algorithm>
 #include <bit>

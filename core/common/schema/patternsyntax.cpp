@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/patternsyntax.h"
+#include "common/schema/patternsyntax.h"
 
 #include "common/text/encoding.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/decimal.h"
+#include "common/schema/decimal.h"
 
 #include <algorithm>
 #include <iterator>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/place.h"
+#include "common/schema/place.h"
 
 #include "common/text/encoding.h"
 #include "common/values/jsonsyntax.h"

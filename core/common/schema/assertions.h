@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "schema/checkrun.h"
-#include "schema/compiledschema.h"
-#include "schema/place.h"
+#include "common/schema/checkrun.h"
+#include "common/schema/compiledschema.h"
+#include "common/schema/place.h"
 
 #include <cstddef>
 

@@ -3,8 +3,8 @@
 
 #pragma once
 
+#include "common/schema/jsonschema.h"
 #include "result.h"
-#include "schema/jsonschema.h"
 
 #include <cstddef>
 #include <cstdint>

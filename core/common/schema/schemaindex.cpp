@@ -1,13 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/schemaindex.h"
+#include "common/schema/schemaindex.h"
 
-#include <QByteArray>
-#include <QString>
-#include <QUrl>
+#include "common/schema/uri.h"
+#include "common/text/webencoding.h"
+#include "common/values/jsonpointer.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace nesoi::json_schema
 {
@@ -98,12 +99,12 @@ Result<SchemaIndex::Uri, std::string> SchemaIndex::makeAbsolute(const std::strin
 
     const std::size_t hash = std::min(text.find('#'), text.size());
     if (hash < text.size())
-        uri.fragment = QByteArray::fromPercentEncoding(QByteArray::fromStdString(text.substr(hash + 1))).toStdString();
+        uri.fragment = percentDecoded(text.substr(hash + 1));
     if (hash > 0) {
-        const QUrl relative(QString::fromStdString(text.substr(0, hash)));
-        if (!relative.isValid())
+        std::optional<std::string> resolved = resolveUri(uri.document, text.substr(0, hash));
+        if (!resolved)
             return std::string("must be a URI or a relative reference");
-        uri.document = QUrl(QString::fromStdString(uri.document)).resolved(relative).toEncoded().toStdString();
+        uri.document = *std::move(resolved);
     }
     return uri;
 }
@@ -112,13 +113,10 @@ const Place *SchemaIndex::followPointer(const Place &start, std::string_view poi
 {
     const Place *place = &start;
     while (!pointer.empty()) {
-        const std::size_t end = std::min(pointer.find('/', 1), pointer.size());
-        QByteArray name(pointer.data() + 1, static_cast<qsizetype>(end - 1));
-        const ConfigValue *value = findChild(*place->value, name.replace("~1", "/").replace("~0", "~").toStdString());
+        const ConfigValue *value = findChild(*place->value, takePointerStep(pointer));
         if (!value)
             return nullptr;
         place = &child(*place, *value);
-        pointer.remove_prefix(end);
     }
     return place;
 }
@@ -126,8 +124,8 @@ const Place *SchemaIndex::followPointer(const Place &start, std::string_view poi
 const ConfigValue *SchemaIndex::findChild(const ConfigValue &parent, const std::string &name)
 {
     if (parent.type == ConfigValue::Type::Array) {
-        const std::size_t index = QByteArray::fromStdString(name).toUInt();
-        return index < parent.children.size() && std::to_string(index) == name ? &parent.children[index] : nullptr;
+        const ConfigValue *element = followPointerStep(parent, name);
+        return element && std::to_string(element - parent.children.data()) == name ? element : nullptr;
     }
     auto &members = m_members[&parent];
     if (members.empty()) {

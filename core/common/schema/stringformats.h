@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "schema/pattern.h"
+#include "common/schema/pattern.h"
 
 #include <string>
 #include <string_view>

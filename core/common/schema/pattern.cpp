@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/pattern.h"
+#include "common/schema/pattern.h"
 
-#include "schema/patternsyntax.h"
+#include "common/schema/patternsyntax.h"
 
 #define PCRE2_CODE_UNIT_WIDTH 8
 #include <pcre2.h>

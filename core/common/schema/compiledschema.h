@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "schema/decimal.h"
-#include "schema/stringformats.h"
+#include "common/schema/decimal.h"
+#include "common/schema/stringformats.h"
 
 #include <array>
 #include <cstddef>

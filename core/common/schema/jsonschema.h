@@ -40,6 +40,7 @@ struct SchemaFinding {
     std::string pointer; ///< RFC 6901. Empty for the whole.
     std::string keyword; ///< Such as "maximum". Can be empty if a check was not finished.
     std::string reason; ///< A phrase that follows the place: "must be at most 100". It quotes no checked value.
+    std::optional<std::string> patch{}; ///< The label of the patch that has caused it. See checkApplication().
 
     bool operator==(const SchemaFinding &) const = default;
 };

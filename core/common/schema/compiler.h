@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "schema/jsonschema.h"
+#include "common/schema/jsonschema.h"
 
 #include <memory>
 

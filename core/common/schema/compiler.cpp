@@ -1,16 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/compiler.h"
+#include "common/schema/compiler.h"
 
 #include "common/files/schemas/schemadialect.h"
+#include "common/schema/compiledschema.h"
+#include "common/schema/equalitykey.h"
+#include "common/schema/evaluator.h"
+#include "common/schema/patternsyntax.h"
+#include "common/schema/place.h"
+#include "common/schema/schemaindex.h"
 #include "common/text/encoding.h"
-#include "schema/compiledschema.h"
-#include "schema/equalitykey.h"
-#include "schema/evaluator.h"
-#include "schema/patternsyntax.h"
-#include "schema/place.h"
-#include "schema/schemaindex.h"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/proposal.h"
+#include "common/schema/proposal.h"
 
 #include "common/files/masking/secrets.h"
 #include "common/values/jsonsyntax.h"

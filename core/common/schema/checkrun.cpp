@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/checkrun.h"
+#include "common/schema/checkrun.h"
 
-#include "schema/equalitykey.h"
+#include "common/schema/equalitykey.h"
 
 #include <algorithm>
 

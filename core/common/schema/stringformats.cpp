@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "schema/stringformats.h"
+#include "common/schema/stringformats.h"
 
 #include <functional>
 #include <map>

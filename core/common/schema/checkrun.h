@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "schema/decimal.h"
-#include "schema/jsonschema.h"
-#include "schema/place.h"
-#include "schema/stringformats.h"
+#include "common/schema/decimal.h"
+#include "common/schema/jsonschema.h"
+#include "common/schema/place.h"
+#include "common/schema/stringformats.h"
 
 #include <bit>
 #include <cstddef>

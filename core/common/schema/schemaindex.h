@@ -4,8 +4,8 @@
 #pragma once
 
 #include "common/files/schemas/schemadialect.h"
-#include "schema/jsonschema.h"
-#include "schema/place.h"
+#include "common/schema/jsonschema.h"
+#include "common/schema/place.h"
 
 #include <deque>
 #include <map>
