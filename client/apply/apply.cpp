@@ -60,9 +60,9 @@ bool canHaveRollout(const PlannedChange &change)
 /// Logs the errors of the files, and returns the exit code for them.
 ExitCode reportFolderErrors(const Folder &folder)
 {
-    for (const std::vector<Error> *problems : {&folder.unusable, &folder.invalid}) {
-        for (const Error &problem : *problems)
-            log(problem.text);
+    for (const std::vector<Finding> *problems : {&folder.unusable, &folder.invalid}) {
+        for (const Finding &problem : *problems)
+            log(problem.message);
     }
     return !folder.unusable.empty() ? WrongUsage : !folder.invalid.empty() ? Failure : Success;
 }
@@ -101,21 +101,15 @@ Plan planFolder(Nodes &nodes, const ApplyOptions &options)
     };
     Folder folder = readFolders(options.folders, options.prefix, options.projectFile,
                                 parseFolderApps(options.folderApps), checkLimits);
-    std::string ignored;
-    for (const IgnoredEntry &entry : folder.ignored)
-        ignored.append(ignored.empty() ? "" : ", ").append(entry.shown);
-    if (!ignored.empty())
-        log("Ignored, because they are hidden, are folders, or are not configuration files: " + ignored);
-    if (!folder.skipped.empty())
-        log("Skipped: " + listOf(folder.skipped, maxFolderFiles) + '.');
+    logIgnoredEntries(folder);
 
     const std::optional<std::string> &prefix = options.plan.prunedPrefix;
     const auto isBelowPrefix = [&](const auto &entry) { return entry.first.starts_with(*prefix); };
     const bool isWrongFolder = prefix && std::ranges::none_of(folder.applications, isBelowPrefix);
     if (isWrongFolder && !folder.applications.empty())
-        folder.unusable.push_back({listOf(options.folders) + (options.folders.size() > 1 ? " have" : " has")
-                                   + " no file for /app/" + *prefix
-                                   + "*, so --prune would delete all of them. If you want that, use nesoi delete."});
+        folder.unusable.push_back(Finding::of(
+            {listOf(options.folders) + (options.folders.size() > 1 ? " have" : " has") + " no file for /app/" + *prefix
+             + "*, so --prune would delete all of them. If you want that, use nesoi delete."}));
     const ExitCode ofFiles = reportFolderErrors(folder);
     Plan plan = isWrongFolder ? Plan() : planWithRetries(nodes, folder, options);
     if (ofFiles == WrongUsage || plan.exitCode == Success)

@@ -30,38 +30,29 @@ namespace
 
 using FilePath = std::filesystem::path;
 
-/// Returns nothing if the name is not that of a configuration file.
-std::optional<ConfigFormat> formatOfFolderEntry(const FilePath &name)
+/// Returns the error for the markers of git, which most formats would take for keys or text.
+std::optional<SyntaxError> findMergeConflict(std::string_view bytes)
 {
-    static const std::set<std::string> textExtensions{".cfg", ".conf", ".txt", ".xml"};
-    static const std::set<std::string> documents{"authors", "changelog", "contributing", "copying",
-                                                 "licence", "license",   "notice",       "readme"};
-    if (name.string().starts_with('.'))
+    const std::size_t begin = bytes.starts_with("<<<<<<< ") ? 0 : bytes.find("\n<<<<<<< ");
+    if (begin == std::string_view::npos || bytes.find("\n>>>>>>> ", begin) == std::string_view::npos)
         return std::nullopt;
-    const ConfigFormat format = formatOfFileName(name.string());
-    const std::string extension = toLowerCase(name.extension().string());
-    if (format == ConfigFormat::Text
-        && (!textExtensions.contains(extension)
-            || (extension == ".txt" && documents.contains(toLowerCase(name.stem().string())))))
-        return std::nullopt;
-    return format;
+    return SyntaxError::at(bytes, bytes.find('<', begin), "resolve this merge conflict");
 }
 
 void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &applications, const FilePath &path,
-                   ConfigFormat format, const FilePath &workingTree, const FolderFileCheck &check)
+                   const EntryName &entry, const FilePath &workingTree, const FolderFileCheck &check)
 {
-    const bool isSchema = toLowerCase(path.stem().extension().string()) == ".schema";
-    const std::string stem = (isSchema ? path.stem().stem() : path.stem()).string();
-    const std::size_t at = stem.find('@', 1);
-    const std::string name = folder.prefix + stem.substr(0, at);
-    const std::string label = at == std::string::npos ? "" : stem.substr(at + 1);
-    const auto refuse = [&](const std::string &why) { folder.unusable.push_back({path.string() + ": " + why}); };
+    const bool isSchema = entry.isSchema;
+    const ConfigFormat format = entry.format;
+    const std::string name = folder.prefix + entry.application;
+    const std::string label = entry.label.value_or("");
+    const auto refuse = [&](const std::string &why) { folder.unusable.push_back(Finding::about(path.string(), why)); };
     if (!isName(name))
         return refuse(
             "The name of an application must consist of 1 to 128 of the characters 0-9A-Za-z._-. Rename the file.");
     if (isSchema && format != ConfigFormat::Json && format != ConfigFormat::Yaml)
-        return refuse("A schema must be JSON or YAML, such as " + name.substr(folder.prefix.size()) + ".schema.json.");
-    if (at != std::string::npos && (!isName(label) || isSchema || format == ConfigFormat::Text))
+        return refuse("A schema must be JSON or YAML, such as " + entry.application + ".schema.json.");
+    if (entry.label && (!isName(label) || isSchema || format == ConfigFormat::Text))
         return refuse("A patch needs one label and the extension of a format with keys, as in shop@eu.yaml.");
     FolderApplication &files = applications[name];
     FolderFile &file = !label.empty() ? files.patchFiles.try_emplace(label, 1).first->second.front()
@@ -77,12 +68,9 @@ void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &app
 
     Result<std::string, Error> bytes = readInWorkingTree(path, workingTree, maxFileDocumentBytes);
     if (!bytes)
-        return folder.unusable.push_back(bytes.error());
+        return folder.unusable.push_back(Finding::of(bytes.error()));
     file.bytes = *std::move(bytes);
-    std::optional<Error> problem = findMergeConflict(file.bytes);
-    if (!problem && &file == &files.config)
-        problem = check(name, file);
-    parseFolderFile(folder, file, problem);
+    parseFolderFile(folder, file, entry.isConfig() ? check(name, file) : std::nullopt);
 }
 
 /// Notes a subfolder such as web/ or web@eu/ if it belongs to an application, and returns whether it does.
@@ -95,12 +83,13 @@ bool addSubfolder(Folder &folder, const FilePath &path, const FilePath &workingT
     if (!folder.folderApps.contains(name))
         return false;
     if (!isName(name) || (at != std::string::npos && !isName(label)))
-        folder.unusable.push_back({path.string()
-                                   + "/: The name of an application and a label must each consist of 1 to 128 of the "
-                                     "characters 0-9A-Za-z._-. Rename the subfolder."});
+        folder.unusable.push_back(
+            Finding::about(path.string() + '/',
+                           "The name of an application and a label must each consist of 1 to 128 of the "
+                           "characters 0-9A-Za-z._-. Rename the subfolder."));
     else if (std::error_code error; !isInWorkingTree(std::filesystem::canonical(path, error), workingTree))
-        folder.unusable.push_back({path.string() + " points outside the files of " + workingTree.string()
-                                   + ". Copy its target into the folder."});
+        folder.unusable.push_back(Finding::of({path.string() + " points outside the files of " + workingTree.string()
+                                               + ". Copy its target into the folder."}));
     else
         folder.applications[name].subfolders[label].push_back(path.string() + '/');
     return true;
@@ -115,7 +104,7 @@ std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::s
     for (std::filesystem::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error))
         entries.insert(entry->path());
     if (error) {
-        all.unusable.push_back({"The folder " + path + " cannot be read: " + error.message() + '.'});
+        all.unusable.push_back(Finding::of({"The folder " + path + " cannot be read: " + error.message() + '.'}));
         return {};
     }
     std::map<std::string, FolderApplication> applications;
@@ -126,11 +115,11 @@ std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::s
             continue;
         progress.show("reading " + entry.string());
         const bool isFolder = std::filesystem::is_directory(entry, error);
-        const std::optional<ConfigFormat> format = formatOfFolderEntry(entry.filename());
+        const std::optional<EntryName> named = EntryName::of(entry);
         const std::string slash = isFolder ? "/" : "";
         const std::string name = entry.filename().string() + slash;
-        if (format && !isFolder)
-            addFolderFile(all, applications, entry, *format, workingTree, check);
+        if (named && !isFolder)
+            addFolderFile(all, applications, entry, *named, workingTree, check);
         else if (!isFolder || !addSubfolder(all, entry, workingTree))
             all.ignored.push_back({name, isOneOfSeveral ? entry.string() + slash : name});
     }
@@ -168,6 +157,27 @@ std::string mergeSchemas(const FolderFile &base, const FolderFile &patch)
 
 } // namespace
 
+std::optional<EntryName> EntryName::of(const FilePath &path)
+{
+    static const std::set<std::string> textExtensions{".cfg", ".conf", ".txt", ".xml"};
+    static const std::set<std::string> documents{"authors", "changelog", "contributing", "copying",
+                                                 "licence", "license",   "notice",       "readme"};
+    const FilePath name = path.filename();
+    if (name.string().starts_with('.'))
+        return std::nullopt;
+    const ConfigFormat format = formatOfFileName(name.string());
+    const std::string extension = toLowerCase(name.extension().string());
+    if (format == ConfigFormat::Text
+        && (!textExtensions.contains(extension)
+            || (extension == ".txt" && documents.contains(toLowerCase(name.stem().string())))))
+        return std::nullopt;
+    const bool isSchema = toLowerCase(name.stem().extension().string()) == ".schema";
+    const std::string stem = (isSchema ? name.stem().stem() : name.stem()).string();
+    const std::size_t at = stem.find('@', 1);
+    return EntryName{stem.substr(0, at), at == std::string::npos ? std::nullopt : std::optional(stem.substr(at + 1)),
+                     isSchema, format};
+}
+
 ConfigFile FolderFile::decoded() const
 {
     return fileOfBytes(bytes, format);
@@ -188,21 +198,16 @@ Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile
     return merged->bytes();
 }
 
-std::optional<Error> findMergeConflict(std::string_view bytes)
-{
-    const std::size_t begin = bytes.starts_with("<<<<<<< ") ? 0 : bytes.find("\n<<<<<<< ");
-    if (begin == std::string_view::npos || bytes.find("\n>>>>>>> ", begin) == std::string_view::npos)
-        return std::nullopt;
-    return Error{SyntaxError::at(bytes, bytes.find('<', begin), "resolve this merge conflict.").message()};
-}
-
 void parseFolderFile(Folder &folder, FolderFile &file, const std::optional<Error> &problem)
 {
-    Result<ConfigValue, Error> document = problem ? *problem : withConfigFile({}, file.bytes, file.format);
+    const std::optional<SyntaxError> conflict = findMergeConflict(file.bytes);
+    if (problem && !conflict)
+        return folder.invalid.push_back(Finding::about(file.path, problem->text).movedTo(file.lastPath()));
+    Result<ConfigValue, SyntaxError> document = conflict ? *conflict : withParsedFile({}, file.bytes, file.format);
     if (document)
         file.document = *std::move(document);
     else
-        folder.invalid.push_back({file.path + ": " + document.error().text});
+        folder.invalid.push_back(Finding::of(file.path, document.error()).movedTo(file.lastPath()));
 }
 
 void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool isSchema)
@@ -214,17 +219,19 @@ void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool is
         return;
     }
     FolderFile merged{.path = file.path + " + " + later.path, .format = isSchema ? ConfigFormat::Json : file.format};
-    if (file.isValid() && later.isValid()) {
-        const Result<std::string, Error> bytes = isSchema ? mergeSchemas(file, later) : mergeConfigs(file, later);
-        if (bytes)
-            merged.bytes = *bytes;
-        parseFolderFile(folder, merged, bytes ? std::nullopt : std::optional(bytes.error()));
-    }
+    const bool canMerge = file.isValid() && later.isValid();
+    Result<std::string, Error> bytes = std::string();
+    if (canMerge)
+        bytes = isSchema ? mergeSchemas(file, later) : mergeConfigs(file, later);
+    if (bytes)
+        merged.bytes = *bytes;
     merged.sources = std::exchange(file.sources, {});
     if (merged.sources.empty())
         merged.sources.push_back(std::move(file));
     merged.sources.push_back(std::move(later));
     file = std::move(merged);
+    if (canMerge)
+        parseFolderFile(folder, file, bytes ? std::nullopt : std::optional(bytes.error()));
 }
 
 Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile,
@@ -256,10 +263,38 @@ Folder readFolders(const std::vector<std::string> &paths, const std::string &pre
             collectPatches(folder, files);
     }
     if (folder.applications.empty() && folder.unusable.empty())
-        folder.unusable.push_back({listOf(paths) + (paths.size() > 1 ? " have" : " has")
-                                   + " no file such as shop.yaml or shop.schema.json. If a subfolder is an "
-                                     "application, name it with --folder-apps."});
+        folder.unusable.push_back(Finding::of({listOf(paths) + (paths.size() > 1 ? " have" : " has")
+                                               + " no file such as shop.yaml or shop.schema.json. If a subfolder is an "
+                                                 "application, name it with --folder-apps."}));
     return folder;
+}
+
+Folder readOneApplication(FolderFile config, const std::vector<FilePath> &entries, const FolderFileCheck &check)
+{
+    Folder folder;
+    for (const FilePath &entry : entries) {
+        if (const std::optional<EntryName> name = EntryName::of(entry))
+            addFolderFile(folder, folder.applications, entry, *name, workingTreeOf("." / entry.parent_path()), check);
+    }
+    FolderApplication &files
+        = folder.applications.empty() ? folder.applications[""] : folder.applications.begin()->second;
+    if (config.exists()) {
+        files.config = std::move(config);
+        parseFolderFile(folder, files.config, check("", files.config));
+    }
+    collectPatches(folder, files);
+    return folder;
+}
+
+void logIgnoredEntries(const Folder &folder)
+{
+    std::string ignored;
+    for (const IgnoredEntry &entry : folder.ignored)
+        ignored.append(ignored.empty() ? "" : ", ").append(entry.shown);
+    if (!ignored.empty())
+        log("Ignored, because they are hidden, are folders, or are not configuration files: " + ignored);
+    if (!folder.skipped.empty())
+        log("Skipped: " + listOf(folder.skipped, maxFolderFiles) + '.');
 }
 
 } // namespace nesoi::client

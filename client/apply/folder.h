@@ -3,17 +3,18 @@
 
 #pragma once
 
+#include "apply/finding.h"
 #include "base/document.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/formats/format.h"
 #include "common/values/value.h"
 
+#include <filesystem>
 #include <functional>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace nesoi::client
@@ -29,6 +30,7 @@ struct FolderFile {
 
     [[nodiscard]] bool exists() const { return !path.empty(); }
     [[nodiscard]] bool isValid() const { return document.type == ConfigValue::Type::Object; }
+    [[nodiscard]] const std::string &lastPath() const { return sources.empty() ? path : sources.back().path; }
     [[nodiscard]] ConfigFile decoded() const;
 };
 
@@ -49,6 +51,18 @@ struct FolderApplication {
     std::map<std::string, FolderFile> parts;
 };
 
+/// What the name of a file in a folder says.
+struct EntryName {
+    std::string application; ///< Without the prefix. It need not be a valid name.
+    std::optional<std::string> label; ///< Of a patch
+    bool isSchema = false;
+    ConfigFormat format = ConfigFormat::Text;
+
+    /// Returns nothing if the name is not that of a configuration file.
+    [[nodiscard]] static std::optional<EntryName> of(const std::filesystem::path &path);
+    [[nodiscard]] bool isConfig() const { return !label && !isSchema; }
+};
+
 /// An entry of a folder that is neither a configuration nor a schema.
 struct IgnoredEntry {
     std::string name; ///< That of a subfolder ends with a slash.
@@ -64,13 +78,11 @@ struct Folder {
     bool isEnvironment = false; ///< It has a prefix, or was merged from several folders.
     std::vector<IgnoredEntry> ignored;
     std::vector<std::string> skipped; ///< Entries inside those subfolders, such as the backups of editors
-    std::vector<Error> unusable; ///< Files that cannot be read or have wrong names
-    std::vector<Error> invalid; ///< Files with syntax errors, and those that cannot be merged
+    std::vector<Finding> unusable; ///< Files that cannot be read or have wrong names
+    std::vector<Finding> invalid; ///< Files with syntax errors, and those that cannot be merged
 };
 
-/// Returns the error for the markers of git, which most formats would take for keys or text.
-[[nodiscard]] std::optional<Error> findMergeConflict(std::string_view bytes);
-/// Gives a file its document, unless there is a problem.
+/// Gives a file its document, unless there is a problem or a merge conflict.
 void parseFolderFile(Folder &folder, FolderFile &file, const std::optional<Error> &problem);
 /// Writes the file of a later folder into `file`. The result is invalid if one of the two is.
 void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool isSchema);
@@ -83,5 +95,13 @@ using FolderFileCheck = std::function<std::optional<Error>(const std::string &ap
 /// check: may be null. Its problem counts unless a later folder has an overlay, which may make the file smaller.
 Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile,
                    const std::vector<std::string> &folderApps = {}, const FolderFileCheck &check = {});
+
+/// Reads one application from some entries of a folder, which must all have its EntryName.
+/// config: its file with the bytes, whatever its name; need not exist.
+Folder readOneApplication(FolderFile config, const std::vector<std::filesystem::path> &entries,
+                          const FolderFileCheck &check);
+
+/// Logs the entries that were left out.
+void logIgnoredEntries(const Folder &folder);
 
 } // namespace nesoi::client

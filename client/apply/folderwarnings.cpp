@@ -77,10 +77,12 @@ struct SimilarKeySearch {
         const bool isRefused = format == ConfigFormat::Ini && !parent.empty() && added.type != ConfigValue::Type::Null
             && foldedKey(old.key, {}) == foldedKey(added.key, {});
         (isRefused ? warnings.lines : warnings.doubts)
-            .push_back(later.path + ": `" + abbreviate(keyOfMember(parent, added.key, true)) + "` does not replace `"
-                       + abbreviate(keyOfMember(parent, old.key, true)) + "` of an earlier file"
-                       + (isRefused ? ", and configparser refuses a file with both" : "")
-                       + ". If they are one setting, spell them alike.");
+            .push_back(Finding::about(later.path,
+                                      "`" + abbreviate(keyOfMember(parent, added.key, true)) + "` does not replace `"
+                                          + abbreviate(keyOfMember(parent, old.key, true)) + "` of an earlier file"
+                                          + (isRefused ? ", and configparser refuses a file with both" : "")
+                                          + ". If they are one setting, spell them alike.",
+                                      added.line));
     }
 };
 
@@ -113,7 +115,8 @@ void warnOfLostVariables(const ConfigValue &base, const ConfigValue &patch, cons
         std::ranges::copy(variablesUsedIn(spelling), std::inserter(used, used.end()));
     for (const ConfigValue &variable : patch.children) {
         const auto warn = [&](const char *text) {
-            warnings.doubts.push_back(path + ": `" + abbreviate(variable.key) + "` " + text);
+            warnings.doubts.push_back(
+                Finding::about(path, "`" + abbreviate(variable.key) + "` " + text, variable.line));
         };
         const bool removes = variable.type == ConfigValue::Type::Null;
         if (removes && !earlier.contains(variable.key))
@@ -134,7 +137,7 @@ void warnOfMerge(const FolderFile &file, FolderWarnings &warnings)
     ConfigValue merged = mergedDocumentOf(file.sources.front());
     if (std::ranges::count(file.sources, file.format, &FolderFile::format) == 1) { // Nesoi has spelt each new value.
         for (const std::string &warning : warnOfMisreadValues(file.format, merged, mergedDocumentOf(file)))
-            warnings.doubts.push_back(file.path + ": " + warning);
+            warnings.doubts.push_back(Finding::about(file.path, warning).movedTo(file.lastPath()));
     }
     for (std::size_t i = 1; i < file.sources.size(); ++i) {
         const FolderFile &later = file.sources[i];
@@ -154,7 +157,7 @@ void warnOfPatches(const FolderApplication &files, const std::vector<ConfigValue
         for (const FolderFile &patch : sources) {
             SimilarKeySearch{patch, files.config.format, warnings}.compare(base, patch.document.at("config"), {});
             for (const FileWarning &warning : warningsOfFolderFile(patch, schemas))
-                warnings.lines.push_back(patch.path + ": " + warning.message());
+                warnings.lines.push_back(Finding::of(patch.path, warning));
         }
     }
 }
@@ -166,15 +169,15 @@ ApiWarnings warnOfFile(const FolderFile &file, const std::vector<ConfigValue> &s
     // Each source is checked by itself, so that a warning names the file and the line that the user must correct.
     for (const FolderFile &source : file.sources) {
         for (const FileWarning &warning : warningsOfFolderFile(source, schemas)) {
-            result.lines.push_back(source.path + ": " + warning.message());
+            result.lines.push_back(Finding::of(source.path, warning));
             named.emplace(warning.kind, warning.key);
         }
     }
-    const std::string name = file.path + (file.sources.empty() ? ": " : ", as nesoi diff --print shows them: ");
+    const std::string name = file.path + (file.sources.empty() ? "" : ", as nesoi diff --print shows them");
     const std::vector<FileWarning> merged = warningsOfFolderFile(file, schemas);
     for (const FileWarning &warning : merged) {
         if (!named.contains({warning.kind, warning.key}))
-            result.lines.push_back(name + warning.message());
+            result.lines.push_back(Finding::of(name, warning).movedTo(file.lastPath()));
     }
     return toApiWarnings(merged);
 }

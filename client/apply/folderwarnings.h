@@ -7,15 +7,14 @@
 #include "common/api/warnings/apiwarning.h"
 #include "common/values/value.h"
 
-#include <string>
 #include <vector>
 
 namespace nesoi::client
 {
 
 struct FolderWarnings {
-    std::vector<std::string> lines; ///< Such as "base/shop.yaml: Line 3…"
-    std::vector<std::string> doubts; ///< Further lines about what may be intended, so that --strict accepts them
+    std::vector<Finding> lines;
+    std::vector<Finding> doubts; ///< Further lines about what may be intended, so that --strict accepts them
     ApiWarnings ofMergedFile; ///< A node finds these, too. `lines` covers them.
 };
 

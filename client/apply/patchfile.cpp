@@ -49,28 +49,28 @@ const ConfigValue *findLostTag(const ConfigValue &value)
 }
 
 /// Returns why a valid file cannot be a patch. config: the application's file, or an excerpt.
-std::optional<Error> checkPatchFile(const ConfigFile &config, const FolderFile &file)
+std::optional<Finding> checkPatchFile(const ConfigFile &config, const FolderFile &file)
 {
     ConfigValue base = InstanceConfig::ofFile(config).values;
     // It must meet the rules for the file of a later folder.
     if (config.format != ConfigFormat::Text) {
         if (const auto merged = mergeConfigs({{}, config.bytes(), config.format, jsonObject({{"config", base}})}, file);
             !merged)
-            return merged.error();
+            return Finding::about(file.path, merged.error().text);
     }
     const ConfigValue values = parseSource(file.format, file.decoded().text)->values;
     if (values.type != ConfigValue::Type::Object && values.type != ConfigValue::Type::Null)
-        return Error{"A patch must be a single document with the keys that it changes."};
+        return Finding::about(file.path, "A patch must be a single document with the keys that it changes.");
     const bool keepsSpelling = file.format == config.format;
     const ConfigValue *lost
         = keepsSpelling ? findLostTag(values) : findSpecialValue(values, patchTarget(base, config.format), file.format);
     if (lost == nullptr)
         return std::nullopt;
-    return Error{"line " + std::to_string(lost->line)
-                 + (keepsSpelling ? ": A patch cannot give a tag to an object or to a missing value. Put the tag into "
-                                    "the application's file."
-                                  : ": A patch in another format than the application's file can have no tags, dates, "
-                                    "octal numbers, variables or keys without a value. Write a plain value.")};
+    const std::string why = keepsSpelling
+        ? "A patch cannot give a tag to an object or to a missing value. Put the tag into the application's file."
+        : "A patch in another format than the application's file can have no tags, dates, octal numbers, variables or "
+          "keys without a value. Write a plain value.";
+    return Finding{file.path, lost->line, 0, why, file.path + ": line " + std::to_string(lost->line) + ": " + why};
 }
 
 /// Returns the spelling of a patch, or an empty text if it needs none. sources: have passed checkPatchFile().
@@ -130,9 +130,8 @@ void collectPatches(Folder &folder, FolderApplication &files)
 {
     for (const auto &[label, sources] : files.patchFiles) {
         for (std::size_t i = 0; !files.config.exists() && i < sources.size(); ++i)
-            folder.unusable.push_back(
-                {sources[i].path
-                 + ": A patch needs the file of its application. Add that file, or correct this name."});
+            folder.unusable.push_back(Finding::about(
+                sources[i].path, "A patch needs the file of its application. Add that file, or correct this name."));
     }
     if (files.patchFiles.empty() || !files.config.isValid())
         return;
@@ -141,7 +140,7 @@ void collectPatches(Folder &folder, FolderApplication &files)
     const auto count = std::ranges::count_if(patches, [](const ConfigValue &patch) { return !patch.children.empty(); });
     const bool mayBeJson = files.config.format == ConfigFormat::Json || files.config.format == ConfigFormat::Text;
     if (!mayBeJson && std::size_t(count) * config.text.size() > maxPatchedBytes) {
-        folder.invalid.push_back({files.config.path + ": " + tooManyPatches});
+        folder.invalid.push_back(Finding::about(files.config.path, tooManyPatches).movedTo(files.config.lastPath()));
         files.config.document = {};
         return;
     }
@@ -151,7 +150,7 @@ void collectPatches(Folder &folder, FolderApplication &files)
         for (const FolderFile &file : sources) {
             if (const auto error
                 = file.isValid() && checkPatchFile(excerpt, file) ? checkPatchFile(config, file) : std::nullopt)
-                folder.invalid.push_back({file.path + ": " + error->text});
+                folder.invalid.push_back(*error);
         }
         if (folder.invalid.size() == errors)
             (files.patches[patch.key] = patch).spelling = neededSpelling(excerpt, patch, sources);

@@ -231,10 +231,10 @@ private:
             return fail(schema.path + ": A schema must be an object, true or false.");
         const FolderWarnings warnings = findFolderWarnings(application.files, application.schema);
         m_knownWarnings = warnings.ofMergedFile;
-        for (const std::string &line : warnings.lines)
-            warn(line);
-        for (const std::string &line : warnings.doubts)
-            warn(line, true);
+        for (const Finding &line : warnings.lines)
+            warn(line.message);
+        for (const Finding &line : warnings.doubts)
+            warn(line.message, true);
         if (config.exists() && !makeDocument(application))
             return;
         const bool changesConfig = config.exists()

@@ -30,7 +30,7 @@ struct SubfolderReader {
     {
         const Result<LocalFolder, Error> local = readLocalFolder(subfolder);
         if (!local)
-            return folder.unusable.push_back(local.error());
+            return folder.unusable.push_back(Finding::of(local.error()));
         for (const std::string &path : local->skipped)
             folder.skipped.push_back(subfolder + path);
         // Removals come first, so that a file with one beside it replaces the earlier file instead of being merged.
@@ -39,17 +39,17 @@ struct SubfolderReader {
                 continue;
             const std::string removed = path.substr(0, path.size() - removalSuffix.size());
             if (!isPatch && !files.contains(removed))
-                folder.unusable.push_back({subfolder + path
-                                           + ": No earlier folder has the file to remove. Correct this name, or delete "
-                                             "it. To remove a subfolder, name each of its files."});
+                folder.unusable.push_back(
+                    Finding::about(subfolder + path,
+                                   "No earlier folder has the file to remove. Correct this name, or delete "
+                                   "it. To remove a subfolder, name each of its files."));
             files[removed] = {};
         }
         for (const auto &[path, file] : local->files) {
             if (path.ends_with(removalSuffix))
                 continue;
             FolderFile later{subfolder + path, file.bytes(), file.format};
-            const std::optional<Error> conflict = findMergeConflict(later.bytes);
-            parseFolderFile(folder, later, conflict || !check ? conflict : check(name, later));
+            parseFolderFile(folder, later, check ? check(name, later) : std::nullopt);
             mergeFolderFile(folder, files[path], std::move(later), false);
         }
     }
@@ -90,16 +90,16 @@ void readSubfolders(Folder &folder, const std::string &name, const FolderFileChe
     FolderApplication &files = folder.applications[name];
     const std::string stem = name.substr(folder.prefix.size());
     if (!files.subfolders.contains(""))
-        return folder.unusable.push_back({"folder-apps names " + stem + ", but there is no subfolder " + stem
-                                          + "/. Add it with its files, or correct that name."});
+        return folder.unusable.push_back(Finding::of({"folder-apps names " + stem + ", but there is no subfolder "
+                                                      + stem + "/. Add it with its files, or correct that name."}));
     const std::string path = sumOfPaths(files.subfolders.at(""));
     if (files.config.exists())
-        return folder.unusable.push_back(
-            {path + " and " + files.config.path + " both define /app/" + name + ". Remove or rename one of the two."});
+        return folder.unusable.push_back(Finding::of(
+            {path + " and " + files.config.path + " both define /app/" + name + ". Remove or rename one of the two."}));
     if (!files.patchFiles.empty())
-        return folder.unusable.push_back({files.patchFiles.begin()->second.front().path
-                                          + ": The patch of a folder must be a subfolder with whole files, such as "
-                                          + stem + "@eu/."});
+        return folder.unusable.push_back(
+            Finding::about(files.patchFiles.begin()->second.front().path,
+                           "The patch of a folder must be a subfolder with whole files, such as " + stem + "@eu/."));
     const std::size_t earlierErrors = folder.unusable.size() + folder.invalid.size();
     const SubfolderReader reader{folder, name, check};
     const Result<FolderFiles, FolderError> merged = filesOfFolder(reader.entriesFor(""));

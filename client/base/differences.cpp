@@ -259,13 +259,21 @@ std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, co
 
 Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format)
 {
+    Result<ConfigValue, SyntaxError> result = withParsedFile(std::move(document), bytes, format);
+    if (!result)
+        return Error{result.error().message() + '.'};
+    return *std::move(result);
+}
+
+Result<ConfigValue, SyntaxError> withParsedFile(ConfigValue document, std::string_view bytes, ConfigFormat format)
+{
     DecodedText decoded = decodeText(bytes);
     Result<ConfigValue, SyntaxError> config = parseConfig(format, decoded.text);
     if (!config) {
         SyntaxError error = config.error();
         if (format == ConfigFormat::Toml)
             error.cause = withoutQuotedText(error.cause);
-        return Error{error.message() + '.'};
+        return error;
     }
     ConfigValue file = ConfigFile{format, decoded.encoding, std::move(decoded.text)}.toMember(*config);
     ConfigValue patches = patchesOf(document);

@@ -57,5 +57,7 @@ std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, co
 /// Returns the document of an application after a write of this file. document: null for a new application.
 /// A problem is "line 3, column 7: a colon is missing." It quotes nothing of the file, which may have secrets.
 Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format);
+/// Does the same, but keeps the place of a problem apart.
+Result<ConfigValue, SyntaxError> withParsedFile(ConfigValue document, std::string_view bytes, ConfigFormat format);
 
 } // namespace nesoi::client

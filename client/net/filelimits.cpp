@@ -14,9 +14,6 @@ namespace nesoi::client
 namespace
 {
 
-constexpr std::size_t defaultMaxBody = 1U << 20U;
-constexpr ParseLimits defaultFileLimits{.maxDepth = 63, .maxAliasBytes = defaultMaxBody};
-
 /// Nodes report ParseLimits as syntax errors, so only the text tells them from other ones.
 bool namesParseLimit(std::string_view cause)
 {

@@ -6,12 +6,16 @@
 #include "common/files/formats/format.h"
 #include "net/nodes.h"
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
 
 namespace nesoi::client
 {
+
+inline constexpr std::size_t defaultMaxBody = 1U << 20U;
+inline constexpr ParseLimits defaultFileLimits{.maxDepth = 63, .maxAliasBytes = defaultMaxBody};
 
 /// Returns the refusal of a node if a file exceeds its --max-body or --max-depth, or why no node can be asked. Call it
 /// before a user's file is parsed or compared, which takes many times its size in memory.

@@ -80,48 +80,49 @@ class ProjectFile
 {
 public:
     /// Parses the nearest file between the current folder and the top of its working tree.
-    [[nodiscard]] std::optional<Error> read();
+    [[nodiscard]] std::optional<Finding> read();
     [[nodiscard]] std::vector<std::string> names() const;
-    /// Logs the errors of all environments, and returns whether there is none.
-    [[nodiscard]] bool check();
+    /// Returns the first errors of all environments.
+    [[nodiscard]] std::vector<Finding> check();
     /// Sets the folders, and the options that are still empty. Precondition: check() has succeeded.
-    [[nodiscard]] std::optional<Error> fill(ApplyOptions &apply, const std::vector<Option> &options) const;
+    [[nodiscard]] std::optional<Finding> fill(ApplyOptions &apply, const std::vector<Option> &options) const;
 
 private:
     [[nodiscard]] const ConfigValue &environments() const { return m_values.at("environments"); }
-    [[nodiscard]] std::string placeOf(std::size_t line) const
+    [[nodiscard]] Finding findingAt(std::size_t line, const std::string &text) const
     {
-        return m_path.string() + ':' + std::to_string(line) + ": ";
+        return {m_path.string(), line, 0, text, m_path.string() + ':' + std::to_string(line) + ": " + text};
     }
     void refuse(const ConfigValue &value, const std::string &message);
     void checkEnvironment(const ConfigValue &environment);
-    [[nodiscard]] std::optional<Error> addFolder(const ConfigValue &folder, std::vector<std::string> &folders) const;
+    [[nodiscard]] std::optional<Finding> addFolder(const ConfigValue &folder, std::vector<std::string> &folders) const;
 
     std::filesystem::path m_workingTree = workingTreeOf(".");
     std::filesystem::path m_path = "nesoi.toml"; ///< Relative to the current folder
     ConfigValue m_values;
-    int m_errors = 0;
+    std::vector<Finding> m_errors;
 };
 
-std::optional<Error> ProjectFile::read()
+std::optional<Finding> ProjectFile::read()
 {
     constexpr std::size_t maxBytes = 65536;
     std::error_code error;
     std::filesystem::path folder = std::filesystem::canonical(".", error);
     while (!std::filesystem::exists(std::filesystem::symlink_status(m_path, error))) {
         if (folder == m_workingTree || !folder.has_relative_path())
-            return Error{"--environment needs the file nesoi.toml, in the current folder or above it in the same git "
-                         "working tree. Create it, or change to its folder."};
+            return Finding::of(
+                {"--environment needs the file nesoi.toml, in the current folder or above it in the same git "
+                 "working tree. Create it, or change to its folder."});
         folder = folder.parent_path();
         m_path = ".." / m_path;
     }
     const Result<std::string, Error> bytes = readInWorkingTree(m_path, m_workingTree, maxBytes);
     if (!bytes)
-        return bytes.error();
+        return Finding::of(bytes.error());
     Result<ConfigValue, SyntaxError> values
         = parseConfig(ConfigFormat::Toml, decodeText(*bytes).text, {.maxDepth = 16});
     if (!values)
-        return Error{placeOf(values.error().line) + values.error().cause + '.'};
+        return findingAt(values.error().line, values.error().cause + '.');
     m_values = *std::move(values);
     return std::nullopt;
 }
@@ -138,12 +139,12 @@ std::vector<std::string> ProjectFile::names() const
 
 void ProjectFile::refuse(const ConfigValue &value, const std::string &message)
 {
-    constexpr int maxLogged = 10;
-    if (++m_errors <= maxLogged)
-        log(placeOf(value.line) + message);
+    constexpr std::size_t maxErrors = 10;
+    if (m_errors.size() < maxErrors)
+        m_errors.push_back(findingAt(value.line, message));
 }
 
-bool ProjectFile::check()
+std::vector<Finding> ProjectFile::check()
 {
     for (const ConfigValue &table : m_values.children) {
         if (&table != &environments() || table.type != ConfigValue::Type::Object) {
@@ -153,7 +154,7 @@ bool ProjectFile::check()
         for (const ConfigValue &environment : table.children)
             checkEnvironment(environment);
     }
-    return m_errors == 0;
+    return m_errors;
 }
 
 void ProjectFile::checkEnvironment(const ConfigValue &environment)
@@ -180,32 +181,33 @@ void ProjectFile::checkEnvironment(const ConfigValue &environment)
     }
 }
 
-std::optional<Error> ProjectFile::addFolder(const ConfigValue &folder, std::vector<std::string> &folders) const
+std::optional<Finding> ProjectFile::addFolder(const ConfigValue &folder, std::vector<std::string> &folders) const
 {
-    const std::string subject = placeOf(folder.line) + '"' + folder.text + '"';
+    const std::string subject = '"' + folder.text + '"';
     std::error_code error;
     const std::filesystem::path target = std::filesystem::canonical(m_path.parent_path() / folder.text, error);
     // There is one message for all cases, so that it does not tell what exists outside.
     if (folder.text.starts_with('/') || !std::filesystem::is_directory(target, error)
         || !isInWorkingTree(target, m_workingTree))
-        return Error{subject + " must be an existing folder among the files of " + m_workingTree.string()
-                     + ". Write its path relative to nesoi.toml."};
+        return findingAt(folder.line,
+                         subject + " must be an existing folder among the files of " + m_workingTree.string()
+                             + ". Write its path relative to nesoi.toml.");
     std::string path = std::filesystem::relative(target, error).string();
     if (std::ranges::count(folders, path) > 0)
-        return Error{subject + " is the same as an earlier folder. Remove one of the two."};
+        return findingAt(folder.line, subject + " is the same as an earlier folder. Remove one of the two.");
     folders.push_back(std::move(path));
     return std::nullopt;
 }
 
-std::optional<Error> ProjectFile::fill(ApplyOptions &apply, const std::vector<Option> &options) const
+std::optional<Finding> ProjectFile::fill(ApplyOptions &apply, const std::vector<Option> &options) const
 {
     const ConfigValue *environment = environments().find(apply.environment);
     if (environment == nullptr)
-        return Error{m_path.string() + " has no table [environments." + apply.environment + "]. Add it"
-                     + (names().empty() ? "" : ", or choose from: " + listOf(names())) + '.'};
+        return Finding::of({m_path.string() + " has no table [environments." + apply.environment + "]. Add it"
+                            + (names().empty() ? "" : ", or choose from: " + listOf(names())) + '.'});
     apply.projectFile = m_path.string();
     for (const ConfigValue &folder : environment->at("folders").children) {
-        if (std::optional<Error> problem = addFolder(folder, apply.folders))
+        if (std::optional<Finding> problem = addFolder(folder, apply.folders))
             return problem;
     }
     for (const ConfigValue &key : environment->children) {
@@ -214,7 +216,8 @@ std::optional<Error> ProjectFile::fill(ApplyOptions &apply, const std::vector<Op
         if (std::string &target = *std::get<std::string *>(optionOfKey(options, key.key).target); target.empty())
             target = *parseEnvironmentKey(key);
     }
-    return optionOfKey(options, "prune").check();
+    const std::optional<Error> problem = optionOfKey(options, "prune").check();
+    return problem ? std::optional(Finding::of(*problem)) : std::nullopt;
 }
 
 } // namespace
@@ -232,20 +235,33 @@ Option folderAppsOption(ApplyOptions &apply)
             }};
 }
 
+std::vector<Finding> readEnvironment(CommonOptions &common, ApplyOptions &apply, RolloutOptions &rollout)
+{
+    ProjectFile file;
+    if (const std::optional<Finding> problem = file.read())
+        return {*problem};
+    if (std::vector<Finding> problems = file.check(); !problems.empty())
+        return problems;
+    const std::optional<Finding> problem = file.fill(
+        apply, joinOptions({folderOptions(apply), {folderAppsOption(apply)}, rolloutOptions(common, rollout, {})}));
+    return problem ? std::vector{*problem} : std::vector<Finding>();
+}
+
 bool loadEnvironment(CommonOptions &common, ApplyOptions &apply, RolloutOptions &rollout)
 {
     if (apply.environment.empty())
         return true;
+    const std::vector<Finding> problems = readEnvironment(common, apply, rollout);
+    for (const Finding &problem : problems)
+        log(problem.message);
+    return problems.empty();
+}
+
+std::vector<Finding> findProjectErrors()
+{
     ProjectFile file;
-    std::optional<Error> problem = file.read();
-    if (!problem && !file.check())
-        return false;
-    if (!problem)
-        problem = file.fill(
-            apply, joinOptions({folderOptions(apply), {folderAppsOption(apply)}, rolloutOptions(common, rollout, {})}));
-    if (problem)
-        log(problem->text);
-    return !problem;
+    const std::optional<Finding> problem = file.read();
+    return problem ? std::vector{*problem} : file.check();
 }
 
 std::vector<std::string> environmentNames()

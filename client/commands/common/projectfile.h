@@ -18,9 +18,14 @@ namespace nesoi::client
 /// Returns the option for the key `folder-apps`.
 Option folderAppsOption(ApplyOptions &apply);
 
-/// Gives the options that the command line has left out their values from the environment that it names. Reads nothing
-/// if it names none. Logs the errors, and returns whether there is none.
+/// Gives the options that the command line has left out their values from the environment that it names. Returns the
+/// errors.
+[[nodiscard]] std::vector<Finding> readEnvironment(CommonOptions &common, ApplyOptions &apply, RolloutOptions &rollout);
+/// Does the same, unless it names none. Logs the errors, and returns whether there is none.
 [[nodiscard]] bool loadEnvironment(CommonOptions &common, ApplyOptions &apply, RolloutOptions &rollout);
+
+/// Returns the errors in nesoi.toml, or why it cannot be read. It does not look for the folders.
+[[nodiscard]] std::vector<Finding> findProjectErrors();
 
 /// Returns the valid names in nesoi.toml, if there is such a file. Logs nothing.
 std::vector<std::string> environmentNames();
