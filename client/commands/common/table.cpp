@@ -50,6 +50,7 @@ std::vector<Command> makeCommands(CommonOptions &common)
         NESOI_COMMAND(makeRolloutsCommand),
         NESOI_COMMAND(makeApproveCommand),
         NESOI_COMMAND(makeRejectCommand),
+        NESOI_COMMAND(makeCheckCommand),
         NESOI_COMMAND(makeApplyCommand),
         NESOI_COMMAND(makeHistoryCommand),
         NESOI_COMMAND(makeUndoCommand),
