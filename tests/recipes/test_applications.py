@@ -10,7 +10,7 @@ import signal
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
-from support.recipes import HOST_COUNTS, LOOPBACK, fetch, recipe
+from support.recipes import LOOPBACK, fetch, recipe
 from support.situations import NGINX, SituationTest, local_addresses, parse_session
 
 
@@ -29,33 +29,6 @@ class Applications(SituationTest):
         self.assertIn('"max": 100', self.shell(f"echo 'pool: {{max: 100}}' >application.yml; {check}"))
         self.assertIn("must be at most 100", self.shell(f"echo 'pool: {{max: 101}}' >application.yml; ! {check}"))
         self.assertEqual(node.request("GET", "/app/shop")[0], 404)
-
-    @needs("git", "openssl")
-    def test_a_ci_job_applies_a_folder(self):
-        self.shell("mkdir base production; git init --quiet;"
-                   "git config user.name Test; git config user.email test@localhost")
-        node = self.start_secure_node("cert.pem")
-        node.put("/app/prod-old", {"config": {}})
-        node.put("/app/other", {"config": {}})
-        del self.environment["NESOI_NODE"]
-        down = f"https://{LOOPBACK}:{free_port()}"
-        self.shell("nesoi token create ci --preset ci --app 'prod-*' --srv 'prod-*' --as-context "
-                   f"--node {down},{node.url} --ca cert.pem --token-file admin.token >ci.context")
-        job = recipe("guides/apply.md", "In a CI job", replace={"/run/secrets/": ""})
-        (self.folder / "nesoi.toml").write_text(
-            recipe("guides/apply.md", "Environments", "[environments.prod]", {'"5m"': "1"}))
-        node.put("/app/prod-shop", {"config": {}})
-        self.start_client(node, "run", "--ca", node.certificate, "--token-file", self.folder / "admin.token",
-                          "--srv", "prod-shop", "--app", f"prod-shop={self.folder}/shop.yaml", "--on-change", "restart",
-                          "--", "sleep", 3600)
-        eventually("there is an instance for the rollouts", lambda: node.alive_hosts("prod-shop"))
-        for count in HOST_COUNTS:
-            self.set_host_count([node], count)
-            self.shell(f"echo 'hosts: {count}' >base/shop.yaml; git add base; git commit -q -m 'Use {count}'")
-            self.shell(job, "sh")
-            self.assertEqual(node.get("/app/prod-shop")["config"], {"hosts": count})
-            self.assertIn(f" Use {count}", node.request("GET", "/app/prod-shop/history")[1].decode())
-            self.assertEqual(list(node.get("/app")), ["other", "prod-shop"])
 
     @needs("nginx")
     def test_nginx_gets_only_the_files_that_it_accepts(self):

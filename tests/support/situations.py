@@ -113,11 +113,11 @@ class SituationTest(RecipeTest):
                         "-out", certificate], cwd=self.folder, check=True, capture_output=True)
         return self.folder / certificate
 
-    def start_secure_node(self, certificate: str) -> Node:
+    def start_secure_node(self, certificate: str, *options: object) -> Node:
         """Starts a node with a cluster key and HTTPS. The token of the administrator is in the file admin.token."""
         self.shell("nesoid --new-cluster-key key; nesoid --cluster-key-file key --admin-token >admin.token")
         node = self.new_node("--cluster-key-file", self.folder / "key", "--tls-key", self.folder / "key.pem",
-                             "--tls-cert", self.make_certificate(certificate, "key.pem"))
+                             "--tls-cert", self.make_certificate(certificate, "key.pem"), *options)
         node.certificate, node.token = self.folder / certificate, (self.folder / "admin.token").read_text().strip()
         node.start()
         return node
