@@ -139,6 +139,14 @@ class Node:
             return False
 
 
+class DevNode(Node):
+    """A `nesoid --dev`."""
+
+    def __init__(self, program: Path, folder: Path, *options: str):
+        super().__init__(program, folder, [])
+        self._command = [program, "--dev", "--port", str(self.port), *options]
+
+
 class Client:
     """A nesoi that runs in the background."""
 

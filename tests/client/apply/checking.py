@@ -7,7 +7,7 @@ import json
 import shutil
 import subprocess
 
-from support.processes import LIMIT, ClientTest, clean_environment
+from support.processes import LIMIT, ClientTest, DevNode, clean_environment
 
 PORT_SCHEMA = '{"type": "object",\n "properties": {"port": {"type": "integer", "maximum": 100}}, "required": ["port"]}'
 PRIVATE_KEY = "-----BEGIN PRIVATE KEY-----\nMC4CAQAwBQYDK2VwBCIEIA" + "A" * 42 + "\n-----END PRIVATE KEY-----\n"
@@ -78,8 +78,8 @@ class CheckTest(ClientTest):
 
 class Verdicts(CheckTest):
     def test_it_gives_the_verdict_of_a_node_with_file_and_line(self):
-        node = self.new_node()
-        node._command = [self.nesoid, "--dev", "--port", str(node.port)]
+        node = DevNode(self.nesoid, self.folder)
+        self.addCleanup(node.kill)
         node.start()
         self.assertEqual(self.call(node, "secret", "put", "db", text="YWJj").returncode, 0)
         for number, (files, beginning) in enumerate(CASES):

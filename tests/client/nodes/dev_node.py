@@ -14,18 +14,12 @@ from pathlib import Path
 from support.client.changes import CONFIG, SHOP, ChangeTest
 from support.needs import needs
 from support.patience import eventually
-from support.processes import LIMIT, Node, clean_environment, free_port
+from support.processes import LIMIT, DevNode, Node, clean_environment, free_port
 from support.receiver import Receiver
 from support.recoveries import back_up
 from support.rollouts import ask
 
 LAST_STEP = " status\n"
-
-
-class DevNode(Node):
-    def __init__(self, program: Path, folder: Path, *options: str):
-        super().__init__(program, folder, [])
-        self._command = [program, "--dev", "--port", str(self.port), *options]
 
 
 class DevTest(ChangeTest):
