@@ -259,6 +259,12 @@ WriteOutcome Batch::decide(WriteRequest &request)
 {
     QByteArray fields;
     WriteOutcome outcome = check(request, fields);
+    if (request.isDryRun) {
+        outcome.newSecret.clear();
+        if (!outcome.problem)
+            outcome.record = RecordPointer(makeRecord(request, outcome.replaced, std::move(fields)));
+        return outcome;
+    }
     outcome.decidedBy = request.decidedBy;
     if (outcome.problem) {
         ++m_refused;

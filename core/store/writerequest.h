@@ -76,6 +76,7 @@ struct WriteRequest {
     int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
     bool needsVoters = false; ///< These disks must include a majority of the declared voters.
     bool isHeartbeat = false;
+    bool isDryRun = false; ///< It gets the outcome that it would have, but is not stored.
     bool isExemptFromLimits = false; ///< It finishes what has begun, so a full storage or quota must not refuse it.
     bool asksForKeepAlives = false; ///< If the write is a refresh, its record accepts them (store/keepalive.h).
     /// The client may not read what the schema check compares the document with: the rollout if the document is a

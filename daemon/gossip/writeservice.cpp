@@ -62,6 +62,11 @@ WriteEnvironment WriteService::environment()
 
 std::optional<WriteOutcome> WriteService::submit(WriteRequest &&request, Writer::SubmitMode mode)
 {
+    if (request.isDryRun) { // No other node may get it, and it must notice a failing disk without using it.
+        if (auto problem = m_setup.writer.refusal())
+            return WriteOutcome{.token = request.token, .problem = std::move(problem)};
+        return m_setup.writer.submit(std::move(request), mode);
+    }
     if (request.copies <= 1) {
         // A conditional write must not overtake those that are with the leader, even if this node leads by now.
         if (request.isConditional() && isIdle() && !m_hasTurns)

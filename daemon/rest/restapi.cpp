@@ -6,6 +6,7 @@
 #include "discovery/missingservices.h"
 #include "live/serviceindex.h"
 #include "rest/access/requestnote.h"
+#include "rest/dryrun.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/handlers.h"
 #include "rest/handlers/readhandler.h"
@@ -82,7 +83,8 @@ RequestNote::Kind auditKindOf(const ApiCall &call, const Route &route)
 {
     using enum RequestNote::Kind;
     if (route.method != Route::Method::Get) {
-        const bool isDryRun = route.handler == postRollout && call.target.value("dry_run") == "true";
+        const bool isDryRun = isDryRunPath(call.target.path)
+            || (route.handler == postRollout && call.target.value("dry_run") == "true");
         const bool changesNothing
             = isDryRun || call.handling.isHeartbeat || route.handler == postKeepAlive || route.handler == postCheck;
         if (route.handler == postBatch)

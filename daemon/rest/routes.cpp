@@ -4,6 +4,7 @@
 #include "rest/routes.h"
 
 #include "rest/consul/consulhandler.h"
+#include "rest/dryrun.h"
 #include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/clusterhandler.h"
@@ -160,6 +161,14 @@ QByteArrayList expandPattern(const QByteArray &pattern)
     return paths;
 }
 
+/// Returns whether the handler of a route has no other effect than the write that beginWrite() gives it.
+bool hasDryRun(const Route &route)
+{
+    const std::array handlers{putRecord,        putFile,  putFolderFile, patchRecord, deleteRecord,
+                              deleteFolderFile, putToken, putPolicy,     postRollout};
+    return std::ranges::contains(handlers, route.handler);
+}
+
 /// Returns the regular expression for the paths of a route. All but "/" may end in a slash.
 QString expressionOf(const Route &route)
 {
@@ -167,7 +176,8 @@ QString expressionOf(const Route &route)
     paths.replace(u"{host}"_s, u"(?!web-hooks(?:/|\\z)){host}"_s);
     paths.replace(u"{path}"_s, u"(?s:.*)"_s);
     paths.replace(QRegularExpression(u"\\{\\w+\\}"_s), u"[^/]+"_s);
-    return paths == u"/" ? u"^/\\z"_s : u"^(?:%1)/?\\z"_s.arg(paths);
+    const QString prefix = hasDryRun(route) ? u"(?:%1)?"_s.arg(QString::fromLatin1(dryRunPrefix)) : QString();
+    return paths == u"/" ? u"^/\\z"_s : u"^%1(?:%2)/?\\z"_s.arg(prefix, paths);
 }
 
 /// Returns the methods of some rows in the format of Allow.
@@ -304,7 +314,9 @@ RouteMatch matchRoute(std::optional<size_t> rule, const QByteArray &path)
 
 RouteMatch matchRoute(const Request &request)
 {
-    RouteMatch match = matchRoute(request.rule, request.target.path);
+    const QByteArray &path = request.target.path;
+    const bool isDryRun = request.rule && isDryRunPath(path);
+    RouteMatch match = matchRoute(request.rule, isDryRun ? withoutDryRunPrefix(path).toByteArray() : path);
     if (match.route && match.route->access == Access::Consul) {
         if (const auto &query = match.consulQuery.emplace(ConsulQuery::parse(request.target)))
             match.resource = query->scope;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "rest/handlers/handlers.h"
+#include "rest/dryrun.h"
 
 #include <QRegularExpression>
 
@@ -28,14 +29,14 @@ QByteArray forwarded(const Request &request, QByteArrayView field, const QRegula
 
 QByteArrayView ApiCall::rest() const
 {
-    const QByteArrayView behind = QByteArrayView(target.path).sliced(resource->text().size());
+    const QByteArrayView behind = withoutDryRunPrefix(target.path).sliced(resource->text().size());
     return behind.chopped(behind.endsWith('/') ? 1 : 0);
 }
 
 std::optional<std::string> ApiCall::pathInFolder() const
 {
     constexpr std::string_view start = "/files/";
-    const std::string_view behind = asStd(target.path).substr(size_t(resource->text().size()));
+    const std::string_view behind = asStd(withoutDryRunPrefix(target.path)).substr(size_t(resource->text().size()));
     const bool isInFolder = resource->kind() == ResourceKind::Application && behind.starts_with(start);
     return isInFolder ? std::optional(std::string(behind.substr(start.size()))) : std::nullopt;
 }

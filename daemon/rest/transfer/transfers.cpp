@@ -177,7 +177,9 @@ void runTransfer(const NodeContext &node, TransferRequest &request, Transfer &tr
     auto result = problem
         ? *problem
         : Pass::run(node, request.origin, request.isDryRun, *request.upload.bytes, request.read, progress);
-    if (result && request.copies.disks > 0) {
+    if (result && request.isDryRun) {
+        result->copies = request.copies.disks;
+    } else if (result && request.copies.disks > 0) {
         const auto goOn = [&transfer] { return !transfer.isCancelled; };
         if (const auto copies = awaitCopiesOfAll(node, request.copies, request.upload.bytes->size(), begun, goOn))
             result->copies = *copies;
@@ -223,7 +225,7 @@ std::optional<Response> Transfers::begin(const ApiCall &call, PendingWrite::Way 
     const auto fields = parseRecordFields(call.request);
     if (!fields)
         return Response::of(fields.error());
-    const auto copies = *isDryRun ? RequiredCopies() : requiredCopies(m_node, call.target, false, isEmergency(*fields));
+    const auto copies = requiredCopies(m_node, call.target, false, isEmergency(*fields));
     if (!copies)
         return Response::refusal(copies.error());
     std::erase_if(m_transfers, [](const auto &entry) { return entry.second.expired(); });

@@ -10,6 +10,7 @@
 #include "resource/application.h"
 #include "resource/schemaviolations.h"
 #include "rest/access/requestnote.h"
+#include "rest/dryrun.h"
 #include "rest/read.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/pinning.h"
@@ -163,6 +164,7 @@ PendingWrite beginWrite(const ApiCall &call, PendingWrite::Way way, const Resour
                         .token = call.request.token,
                         .client = call.client(),
                         .fields = claimsEmergency(call.request) ? withEmergency({}) : QByteArray()});
+    write.request.isDryRun = isDryRunPath(call.request.target.path);
     write.pins = call.target.values("pin");
     return write;
 }

@@ -67,6 +67,7 @@ std::optional<Problem> planCandidate(PendingWrite &write)
     auto record = write.plan(std::move(write.request.document), std::move(write.request.warnings));
     if (!record)
         return withOtherTokens(record.error(), write.access.get());
+    record->isDryRun = write.request.isDryRun;
     write.request = *std::move(record);
     return checkLevelOfKind(write);
 }
