@@ -3,6 +3,7 @@
 
 #include "run/run.h"
 #include "commands/common/options.h"
+#include "net/readynode.h"
 #include "run/options/dryrun.h"
 #include "run/options/runarguments.h"
 
@@ -203,8 +204,12 @@ Command makeRunCommand(CommonOptions &common)
          "nesoi run --srv shop --endpoint http=http://:8080/ --check tcp://127.0.0.1:8080 -- ./shop-server"},
     };
     command.check = [options, &common] { return readRunOptions(*options, common.program, common.hasDashes); };
-    command.run = [options, isDryRun, &common] {
-        return *isDryRun ? dryRun(common.nodes, options->run) : run(common.nodes, options->run);
+    command.waitsItself = true; // With its last configuration, the program must start even if no node does.
+    command.run = [options, isDryRun, &common]() -> int {
+        if (*isDryRun)
+            return awaitReadyNode(common.nodes, common.waitLimit()) ? dryRun(common.nodes, options->run) : NoNode;
+        options->run.waitLimit = common.waitLimit();
+        return run(common.nodes, options->run);
     };
     return command;
 }

@@ -259,6 +259,34 @@ std::string ApplicationSet::waitReason() const
                                                                       : "The configuration is being read or verified.";
 }
 
+void ApplicationSet::stopAwaitingNodes()
+{
+    std::ranges::for_each(m_watches, &ApplicationWatch::stopAwaitingNodes);
+    std::ranges::for_each(m_templates, &TemplateFile::stopAwaitingNodes);
+    m_admission.update();
+}
+
+std::vector<MissingInput> ApplicationSet::missingInputs() const
+{
+    std::vector<MissingInput> missing;
+    if (!m_admission.hasSettled()) // Only then are the files of the last run in use.
+        return missing;
+    for (const ApplicationWatch &watch : m_watches) {
+        const auto needsIt = [&watch](const TemplateFile &file) {
+            return file.state() == Controller::Files::Unavailable
+                && file.rendering().source.applications.contains(watch.application().name);
+        };
+        const std::optional<MissingInput> input = watch.findMissing();
+        if (input && (watch.isDelivered() || std::ranges::any_of(m_templates, needsIt)))
+            missing.push_back(*input);
+    }
+    for (const TemplateFile &file : m_templates) {
+        if (const std::optional<MissingInput> input = file.findMissing())
+            missing.push_back(*input);
+    }
+    return missing;
+}
+
 Versions ApplicationSet::collect(std::string (ApplicationWatch::*textOf)() const) const
 {
     Versions texts;

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "run/missinginput.h"
 #include "run/verify/admission.h"
 
 #include <functional>
@@ -60,6 +61,10 @@ public:
     [[nodiscard]] std::optional<LastAction> nextAction(bool isRestart) const;
     /// Returns a sentence that says why the program cannot start yet.
     [[nodiscard]] std::string waitReason() const;
+    /// Treats each node that has not responded yet as unreachable, so that the files of the last run are used.
+    void stopAwaitingNodes();
+    /// Returns what keeps the program from starting. Returns nothing while the start only needs more time.
+    [[nodiscard]] std::vector<MissingInput> missingInputs() const;
     /// Returns a text of each application that has one.
     [[nodiscard]] Versions collect(std::string (ApplicationWatch::*textOf)() const) const;
 

@@ -49,6 +49,7 @@ struct RunOptions {
     double fallback = 0; ///< In seconds; 0: the program does not fall back.
     double drain = 0; ///< In seconds
     double startTimeout = 0; ///< In seconds; 0 if the option is missing
+    std::optional<std::chrono::milliseconds> waitLimit; ///< For the first configuration; nothing: there is no limit.
     StopOptions stop;
     std::optional<HostOptions> host; ///< Set if the program is registered as a host
     bool elects = false; ///< Whether the host takes part in the election of a master

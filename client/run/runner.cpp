@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "run/runner.h"
+#include "base/output.h"
 
 #include <algorithm>
 #include <utility>
@@ -66,6 +67,8 @@ Runner::Runner(Nodes nodes, RunOptions options)
 
 void Runner::processEvents()
 {
+    if (m_options.waitLimit)
+        m_waitEnd.start(*m_options.waitLimit);
     m_applications.start();
     while (!m_exitCode)
         m_loop.processEvents();
@@ -109,7 +112,31 @@ void Runner::reconcile()
     publish(isCurrent);
     if (m_controller.program() == Program::Waiting)
         reportState(InstanceState::Waiting, m_applications.waitReason());
+    giveUpIfOverdue();
     advance();
+}
+
+void Runner::endWait()
+{
+    m_isOverdue = true;
+    m_applications.stopAwaitingNodes();
+}
+
+/// A configuration that has arrived in time may take as long as its verification needs.
+void Runner::giveUpIfOverdue()
+{
+    if (!m_isOverdue || m_controller.program() != Program::Waiting)
+        return;
+    const std::vector<MissingInput> missing = m_applications.missingInputs();
+    if (missing.empty())
+        return;
+    m_isOverdue = false;
+    std::string text = "There is no configuration at the end of --wait-ready, so nesoi gives up.";
+    for (const MissingInput &input : missing)
+        text += ' ' + input.text;
+    log(text);
+    reportState(InstanceState::Crashed, "The instance has given up waiting for its configuration.");
+    giveUp(std::ranges::max(missing, {}, &MissingInput::exitCode).exitCode);
 }
 
 void Runner::publish(bool hasCurrentVersions)
@@ -156,6 +183,8 @@ void Runner::carryOut(const Controller::Plan &plan)
     case Write:
         return m_applications.write(plan);
     case Start:
+        m_waitEnd.stop();
+        m_isOverdue = false;
         if (m_registration && m_registration->hasAction()) // The versions may have changed since the stop.
             reportAction(true);
         return start();

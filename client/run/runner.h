@@ -34,6 +34,8 @@ protected:
     virtual void start() = 0;
     virtual void abortStart() = 0;
     virtual void announceChange() = 0;
+    /// Exits, because the first configuration has not come in time.
+    virtual void giveUp(int exitCode) = 0;
     virtual void afterCheck(bool /*isHealthy*/) { }
     /// Takes the next step of a reload, a restart or a stop, when the controller has nothing more to do.
     virtual void advance() { }
@@ -79,11 +81,15 @@ protected:
 
 private:
     void carryOut(const Controller::Plan &plan);
+    void endWait();
+    void giveUpIfOverdue();
 
     std::optional<PreferredNode> m_preferredNode;
     SpareNodes m_spareNodes{m_loop, m_nodes};
     std::optional<HostsTurnWatch> m_hostsTurn;
     Timer m_nextStep;
+    Timer m_waitEnd{m_loop, [this] { endWait(); }}; ///< For RunOptions::waitLimit, until the first start
+    bool m_isOverdue = false; ///< That time is up, and the program has never started.
 };
 
 } // namespace nesoi::client

@@ -104,6 +104,13 @@ void Sidecar::abortStart()
     m_exitCode = 1;
 }
 
+void Sidecar::giveUp(int exitCode)
+{
+    m_readinessLimit.stop();
+    m_controller.stop(Clock::now());
+    m_exitCode = exitCode;
+}
+
 /// The machine must boot even if no configuration comes.
 void Sidecar::stopWaiting()
 {

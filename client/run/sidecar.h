@@ -37,6 +37,7 @@ private:
 
     void start() override;
     void abortStart() override;
+    void giveUp(int exitCode) override;
     void announceChange() override;
     void afterCheck(bool isHealthy) override;
     void advance() override;

@@ -27,6 +27,7 @@ private:
     void start() override;
     void announceChange() override;
     void abortStart() override;
+    void giveUp(int exitCode) override { exitWith(exitCode); }
 
     void handleSignal(const signalfd_siginfo &info);
     void forwardSignal(const signalfd_siginfo &info);

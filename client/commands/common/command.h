@@ -7,6 +7,9 @@
 #include "base/exitcode.h"
 #include "net/nodes.h"
 
+#include <algorithm>
+#include <chrono>
+#include <cmath>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -52,6 +55,7 @@ struct Option {
     bool refusesEmptyValue = false; ///< An unset variable of a script must not select the default.
     bool hasCommas = false; ///< Commas separate several values.
     bool canBeInFile = true; ///< False: it is an error in the file of --config.
+    bool preventsWrites = false; ///< It is the flag of dryRunOption().
     bool isOfRollout = false; ///< The help lists it below a heading of its own.
     /// Optional; returns what is wrong with a value as a phrase, or an empty text. The parser calls it.
     std::function<std::string(const std::string &)> checkValue{};
@@ -80,11 +84,19 @@ struct CommonOptions {
     std::optional<std::string> contextFile;
     std::string context; ///< The name of the context in use; empty if there is none
     std::string optionsFile; ///< The value of --config, for a command that has this option
+    double waitReady = -1; ///< The seconds of --wait-ready; negative if the option is missing
     bool printsJson = false;
     bool printsContext = false; ///< --as-context, for a command that has this option
     std::vector<std::string> program; ///< The words after "--"
     bool hasDashes = false; ///< Even if no word follows them
 
+    /// Returns the time of --wait-ready, if it is given. Even for 0, it leaves a node the time to respond.
+    [[nodiscard]] std::optional<std::chrono::milliseconds> waitLimit() const
+    {
+        if (waitReady < 0)
+            return std::nullopt;
+        return std::chrono::milliseconds(std::llround(std::max(waitReady, 1.0) * 1000));
+    }
     [[nodiscard]] bool readsInput() const { return tokenFile == "-" || certificates == "-" || contextFile == "-"; }
 };
 
@@ -105,6 +117,7 @@ struct Command {
     std::string unexpectedWordsMessage;
     std::vector<Example> examples;
     bool usesNodes = true; ///< False: the options for the nodes are not checked, and their files are not read.
+    bool waitsItself = false; ///< True: it runs at once, and follows --wait-ready on its own.
     ExitCode outputFailure = Failure; ///< The exit code if the output cannot be written, or memory runs out
     /// Optional; checks the options together, and completes what follows from them. An error is WrongUsage.
     std::function<std::optional<Error>()> check;

@@ -14,6 +14,7 @@
 #include "commands/common/optionsfile.h"
 #include "common/text/duration.h"
 #include "common/text/spelling.h"
+#include "net/readynode.h"
 
 #include <CLI/CLI.hpp>
 
@@ -263,9 +264,10 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
         logHintForArgument(selected, words);
         return WrongUsage;
     }
-    if (app.get_subcommands().empty())
+    if (app.get_subcommands().empty() && !m_common.waitLimit())
         return logError("Name a command, such as `nesoi members`. `nesoi --help` lists all of them.", WrongUsage);
-    m_chosen = find(selectedName(&app));
+    m_onlyWaiting.run = [] { return Success; };
+    m_chosen = app.get_subcommands().empty() ? &m_onlyWaiting : find(selectedName(&app));
     exitIfOutOfMemory(m_chosen->outputFailure);
     const std::optional<Error> problem = check();
     if (!problem)
@@ -307,12 +309,21 @@ std::optional<Error> CommandLine::check()
     return !problem && m_chosen->check ? m_chosen->check() : problem;
 }
 
-int CommandLine::run() const
+int CommandLine::runWhenReady()
 {
-    const int exitCode = m_chosen->run();
-    if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
-        return exitCode;
-    return logError("The output cannot be written.", m_chosen->outputFailure);
+    const bool waits = m_chosen->usesNodes && !m_chosen->waitsItself;
+    return !waits || awaitReadyNode(m_common.nodes, m_common.waitLimit()) ? m_chosen->run() : NoNode;
+}
+
+int CommandLine::run()
+{
+    const int exitCode = runWhenReady();
+    const bool hasPrinted = std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
+    const auto isDryRun
+        = [](const Option &option) { return option.preventsWrites && *std::get<bool *>(option.target); };
+    if (std::ranges::any_of(m_chosen->options, isDryRun))
+        log("Nothing was written, because this is a dry run.");
+    return hasPrinted ? exitCode : logError("The output cannot be written.", m_chosen->outputFailure);
 }
 
 const Command *CommandLine::find(const std::string &name) const

@@ -27,7 +27,7 @@ public:
     /// as after an error or --help.
     std::optional<int> parse(std::vector<std::string> words);
     /// Returns the exit code. Precondition: parse() has returned nothing.
-    [[nodiscard]] int run() const;
+    [[nodiscard]] int run();
 
     /// Returns null if no command has this name.
     [[nodiscard]] const Command *find(const std::string &name) const;
@@ -39,9 +39,11 @@ public:
 private:
     [[nodiscard]] std::string describeGroup(const Command &group) const;
     std::optional<Error> check();
+    int runWhenReady();
 
     CommonOptions m_common;
     std::vector<Command> m_commands = makeCommands(m_common);
+    Command m_onlyWaiting; ///< For --wait-ready without a command
     const Command *m_chosen = nullptr;
 };
 

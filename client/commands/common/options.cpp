@@ -137,6 +137,10 @@ std::vector<Option> generalOptions(CommonOptions &common)
          .completion = {Completion::Kind::Files},
          .excludes = {"--context"},
          .refusesEmptyValue = true},
+        {.synopsis = "--wait-ready SECONDS",
+         .target = &common.waitReady,
+         .help = "Waits this long for a node that is starting. run\ngives up if it has no configuration by then",
+         .range = {0, 86400}},
         {"--json", &common.printsJson, "Prints responses as the REST API sends them"},
     };
 }
@@ -212,9 +216,9 @@ Option showSecretsOption(bool &showsSecrets)
     return {"--show-secrets", &showsSecrets, "Shows the values of keys such as password"};
 }
 
-Option dryRunOption(bool &isDryRun)
+Option dryRunOption(bool &isDryRun, std::string help)
 {
-    return {"--dry-run", &isDryRun, "Only shows what would change"};
+    return {.synopsis = "--dry-run", .target = &isDryRun, .help = std::move(help), .preventsWrites = true};
 }
 
 Option labelsOption(std::vector<std::string> &labels, std::string help)

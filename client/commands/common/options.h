@@ -35,7 +35,9 @@ Option reasonOption(CommonOptions &common);
 Option emergencyOption(CommonOptions &common, std::vector<std::string> excludes = {});
 Option copiesOption(CommonOptions &common);
 Option showSecretsOption(bool &showsSecrets);
-Option dryRunOption(bool &isDryRun);
+/// Returns --dry-run for a command that writes. The command must end with the exit code of the real one, which
+/// checkWrite() tells. CommandLine::run() says that nothing was written.
+Option dryRunOption(bool &isDryRun, std::string help = "Only shows what would change");
 Option labelsOption(std::vector<std::string> &labels, std::string help);
 /// defaultHelp: says what holds without the option. needs: as in Option.
 Option formatOption(std::string &format, const std::string &defaultHelp, std::string needs = {});

@@ -103,6 +103,18 @@ bool TemplateFile::isFailing() const
     return m_hasRefusedHosts || m_sources.failureOf(m_rendering.source) == Failure;
 }
 
+std::optional<MissingInput> TemplateFile::findMissing() const
+{
+    if (m_chosen)
+        return std::nullopt;
+    if (!m_latestHosts)
+        return MissingInput{"The hosts for " + m_rendering.source.path + " cannot be read.",
+                            isFailing() ? Failure : NoNode};
+    if (!isFailing())
+        return std::nullopt;
+    return MissingInput{m_rendering.source.path + " cannot be rendered, or its result fails the verification."};
+}
+
 void TemplateFile::logFailure(const std::string &message)
 {
     m_hasRefusedHosts = unaccepted() != nullptr;

@@ -5,6 +5,7 @@
 
 #include "rules/controller.h"
 #include "run/files/deliveredfile.h"
+#include "run/missinginput.h"
 #include "run/run.h"
 #include "template/templatesource.h"
 
@@ -48,6 +49,11 @@ public:
     void useLastFile(const Offers &chosen);
     std::optional<Error> apply(bool isStart);
 
+    /// Lets hasAsked() return true even if no node has responded.
+    void stopAwaitingNodes() { m_awaitsNodes = false; }
+    /// Returns nothing if there is a file for the program, if one may still come, or if only an application is missing.
+    [[nodiscard]] std::optional<MissingInput> findMissing() const;
+
     void confirmLoad() { m_mayHoldBack = true; }
     /// The reload has failed although no version is new. Chooses the old file until release(), or until the rendering
     /// changes. Returns false if this file cannot be the cause.
@@ -58,7 +64,10 @@ public:
 
     [[nodiscard]] const RunOptions::Rendering &rendering() const { return m_rendering; }
     [[nodiscard]] DeliveredFile &file() { return m_file; }
-    [[nodiscard]] bool hasAsked() const { return m_latestHosts || m_sources.failureOf(m_rendering.source) != Success; }
+    [[nodiscard]] bool hasAsked() const
+    {
+        return m_latestHosts || !m_awaitsNodes || m_sources.failureOf(m_rendering.source) != Success;
+    }
     [[nodiscard]] Controller::Files state() const;
     [[nodiscard]] bool isOriginal() const { return m_chosen && needsOriginal(m_chosen->offers); }
     [[nodiscard]] bool isChosen(const std::string &bytes) const { return m_chosen && m_chosen->bytes == bytes; }
@@ -98,6 +107,7 @@ private:
     std::optional<Content> m_chosen;
     std::optional<Content> m_current;
     std::optional<std::string> m_heldBytes; ///< The rendering, while m_chosen has the old file instead
+    bool m_awaitsNodes = true;
     bool m_mayHoldBack = false; ///< The old file has the current versions, and has not failed itself.
     bool m_hasRefusedHosts = false; ///< Hosts that are newer than m_hosts have failed.
     std::string m_message; ///< The last failure that was logged

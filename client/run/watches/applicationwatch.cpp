@@ -44,8 +44,9 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
     , m_watch(
           loop, nodes, m_path, [this](const HttpResponse &response) { receive(response); },
           [this] {
+              m_readProblem = "The nodes that respond have an older version.";
               if (!m_ledger.good())
-                  useLocalCopy("cannot be read: The nodes that respond have an older version.");
+                  useLocalCopy("cannot be read: " + *m_readProblem);
           })
     , m_file(loop, application, options)
     , m_copy(m_file, nodes, application, options)
@@ -68,8 +69,17 @@ void ApplicationWatch::start()
         m_rollout->start();
 }
 
+void ApplicationWatch::stopAwaitingNodes()
+{
+    if (m_readProblem || m_hasAsked)
+        return;
+    m_readProblem = "No node has responded.";
+    useLocalCopy("cannot be read: " + *m_readProblem);
+}
+
 void ApplicationWatch::receive(const HttpResponse &response)
 {
+    m_readProblem = response.status == 200 || response.status == 404 ? std::string() : problemOf(response);
     if (isRefusedAccess(response))
         m_readFailure = WaitCause::Forbidden;
     else if (response.status == 200 || response.status == 404)
@@ -329,6 +339,21 @@ WaitCause ApplicationWatch::waitCause() const
     if (!refusal || m_readFailure != WaitCause::Pending)
         return m_readFailure;
     return refusal->cause == HostCause::Secret ? WaitCause::Secret : WaitCause::Refused;
+}
+
+std::optional<MissingInput> ApplicationWatch::findMissing() const
+{
+    if (m_ledger.wanted())
+        return std::nullopt;
+    const WaitCause cause = waitCause();
+    if (cause == WaitCause::Missing)
+        return MissingInput{"The application " + m_path + " does not exist."};
+    if (const auto refusal = m_ledger.refusal(); refusal && cause != WaitCause::Forbidden)
+        return MissingInput{m_path + " is refused: " + refusal->detail};
+    const std::string problem = m_readProblem.value_or("");
+    if (problem.empty() || m_ledger.toVerify())
+        return std::nullopt;
+    return MissingInput{m_path + " cannot be read: " + problem, cause == WaitCause::Forbidden ? Failure : NoNode};
 }
 
 bool ApplicationWatch::write(const SharedOffer &offer, bool isStart)

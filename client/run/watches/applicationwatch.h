@@ -6,6 +6,7 @@
 #include "net/orderedwatch.h"
 #include "rules/controller.h"
 #include "run/files/localcopy.h"
+#include "run/missinginput.h"
 #include "run/watches/candidatewatch.h"
 #include "run/watches/secretresolver.h"
 #include "run/watches/turnwatch.h"
@@ -31,6 +32,8 @@ public:
     void skipPause() { m_watch.skipPause(); }
     /// Logs and stores what has changed in the ledger, and asks the nodes for what it needs.
     void follow();
+    /// Acts as if the first request had failed, unless it has ended.
+    void stopAwaitingNodes();
     /// Lets the program have the configuration of the last run, if it has nothing else.
     void loadLocalCopy();
     /// Returns false if this fails. isStart: the program starts next, so it also needs a file that has not changed.
@@ -52,6 +55,8 @@ public:
     [[nodiscard]] std::string lateState() const;
     /// Returns why the program has no version, in case it has none.
     [[nodiscard]] WaitCause waitCause() const;
+    /// Returns nothing if the program has a version, or if one has arrived and may still be accepted.
+    [[nodiscard]] std::optional<MissingInput> findMissing() const;
 
 private:
     struct Received {
@@ -93,6 +98,8 @@ private:
     std::optional<Received> m_postponed; ///< The stored version, until the files have the one that the others run
     bool m_hasAsked = false;
     WaitCause m_readFailure = WaitCause::Pending; ///< According to the last response
+    /// Why the last request has failed; empty if it has not, and nothing before the first one has ended
+    std::optional<std::string> m_readProblem;
 };
 
 /// Returns one version of each application that has it. version: Ledger::wanted() or Ledger::good().

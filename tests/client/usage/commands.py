@@ -71,7 +71,9 @@ class Commands(ClientTest):
         self.assertEqual(list(json.loads(text)["resources"]), [SHOP])
         self.assertEqual(self.expect_success(node, "import", "-", text=text), "Nothing differs.\n")
         node.put(SHOP, {"config": 2})
-        self.assertEqual(self.expect_success(node, "import", "-", "--dry-run", text=text), "replaced /app/shop\n")
+        dry = self.call(node, "import", "-", "--dry-run", text=text)
+        self.assertEqual((dry.returncode, dry.stdout, dry.stderr),
+                         (0, "replaced /app/shop\n", "nesoi: Nothing was written, because this is a dry run.\n"))
         self.assertEqual(node.get(SHOP)["config"], 2)
         self.assertEqual(self.expect_success(node, "import", "-", text=text), "replaced /app/shop\n")
         self.assertEqual(node.get(SHOP)["config"], DOCUMENT["config"])

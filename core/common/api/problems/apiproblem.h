@@ -19,18 +19,16 @@ inline constexpr std::string_view problemTypePrefix = "urn:nesoi:problem:";
 /// A type or a subtype of problems that a program treats in its own way. docs/openapi.json lists all that nodes send.
 struct ProblemName {
     static constexpr auto all = std::to_array<std::string_view>(
-        {"bad-endpoint",      "bad-file",          "bad-json",           "bad-number",
-         "bad-query",         "bad-rules",         "bad-schema",         "bad-secret",
-         "bad-syntax",        "bad-time",          "duplicate-key",      "file-mismatch",
-         "for-needs-json",    "forbidden",         "https-required",     "incomplete",
-         "issuer-keys",       "missing-member",    "name-mismatch",      "needs-rollout",
-         "no-change",         "no-data",           "no-instances",       "no-label",
-         "no-rollout",        "no-secret",         "no-secrets-key",     "not-an-object",
-         "not-found",         "not-stored-here",   "old-member",         "proposal-ended",
-         "proposal-waiting",  "protected",         "rollout-running",    "schema-violation",
-         "secret-destroyed",  "secret-unreadable", "starting",           "token-changed",
-         "too-deep",          "too-few-copies",    "unencodable",        "unknown-member",
-         "unknown-parameter", "unknown-path",      "untested-forbidden", "wrong-type"});
+        {"bad-endpoint",      "bad-file",         "bad-json",           "bad-number",    "bad-query",
+         "bad-rules",         "bad-schema",       "bad-secret",         "bad-syntax",    "bad-time",
+         "duplicate-key",     "file-mismatch",    "for-needs-json",     "forbidden",     "https-required",
+         "incomplete",        "issuer-keys",      "missing-member",     "name-mismatch", "needs-rollout",
+         "no-change",         "no-data",          "no-instances",       "no-label",      "no-rollout",
+         "no-secret",         "no-secrets-key",   "not-an-object",      "not-found",     "not-stored-here",
+         "old-member",        "proposal-ended",   "proposal-waiting",   "protected",     "rollout-running",
+         "schema-violation",  "secret-destroyed", "secret-unreadable",  "starting",      "stopping",
+         "token-changed",     "too-deep",         "too-few-copies",     "unencodable",   "unknown-member",
+         "unknown-parameter", "unknown-path",     "untested-forbidden", "wrong-type"});
 
     /// Does not compile unless the name is in the table.
     consteval ProblemName(const char *name)
