@@ -11,6 +11,7 @@
 #include "base/pins.h"
 #include "base/versions.h"
 #include "net/copies.h"
+#include "net/dryrun.h"
 #include "net/outcome.h"
 #include "net/refusal.h"
 
@@ -140,6 +141,14 @@ int SchemaUndo::run(const std::function<int()> &change, bool printsJson)
     else if (code == Success && !printsJson)
         printLines({"replaced " + m_path});
     return std::max(code, ofSchema);
+}
+
+int SchemaUndo::checkBridge()
+{
+    if (!m_isNeeded)
+        return Success;
+    const ConfigValue bridge = bridgeSchemas(m_present, m_earlier);
+    return reportCheck(checkWrite(m_nodes, commandRequest("PUT", m_path, printCompact(bridge)), bridge), false);
 }
 
 int SchemaUndo::write(const ConfigValue &schema)

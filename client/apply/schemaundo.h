@@ -33,6 +33,8 @@ public:
     /// Calls a function that changes the application, while a bridge allows both of its versions. The earlier schema
     /// follows if it succeeds. Both return an exit code.
     int run(const std::function<int()> &change, bool printsJson);
+    /// Returns the exit code with which a node would refuse the bridge of run(), or else Success.
+    int checkBridge();
 
 private:
     HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_nodes, comparisonRequest(path)); }

@@ -61,7 +61,8 @@ private:
     int planApplication();
     int planSchema();
     int write();
-    WriteOutcome create(const std::string &path, const SecretPins &pins = {});
+    [[nodiscard]] HttpRequest creation(const std::string &path) const;
+    WriteOutcome create(const std::string &path);
     void removeSchema(const std::string &etag);
     void printResult() const;
 
@@ -84,6 +85,11 @@ int ApplicationCopier::run()
         return reportRefusal(response, m_common.printsJson, "Nothing was copied.");
     if (!m_options.isDryRun)
         return write();
+    for (const auto &[path, document] : m_documents) { // An administrator's import has wider limits than these writes.
+        if (const HttpResponse response = checkWrite(m_common.nodes, creation(path), document);
+            response.status / 100 != 2)
+            return reportRefusal(response, m_common.printsJson);
+    }
     printResult();
     return Success;
 }
@@ -134,7 +140,7 @@ int ApplicationCopier::write()
         schemaTag = response.etag;
     }
     AffectedInstances affected(m_common.nodes, {m_options.target});
-    const WriteOutcome response = create(m_options.target, pinsOfReferences(m_documents[m_options.target]));
+    const WriteOutcome response = create(m_options.target);
     if (response.status == 201) {
         printResult();
         affected.logTurns(m_options.target, response.etag);
@@ -149,10 +155,17 @@ int ApplicationCopier::write()
     return code;
 }
 
-WriteOutcome ApplicationCopier::create(const std::string &path, const SecretPins &pins)
+HttpRequest ApplicationCopier::creation(const std::string &path) const
 {
-    HttpRequest request = commandRequest("PUT", withCopies(withPinParameters(path, pins), m_common.nodes),
-                                         printCompact(m_documents[path]));
+    const ConfigValue &document = m_documents.at(path);
+    const SecretPins pins = path == m_options.target ? pinsOfReferences(document) : SecretPins();
+    return commandRequest("PUT", withPinParameters(path, pins), printCompact(document));
+}
+
+WriteOutcome ApplicationCopier::create(const std::string &path)
+{
+    HttpRequest request = creation(path);
+    request.url = withCopies(request.url, m_common.nodes);
     return WriteSender(m_requester.loop(), m_common.nodes)
         .replace(std::move(request), {}, hasValuesOf(path, m_documents[path]));
 }
@@ -174,12 +187,12 @@ void ApplicationCopier::printResult() const
         outcomes[path] = jsonString("created");
         lines.push_back((m_options.isDryRun ? "create " : "created ") + path);
     }
-    if (m_options.isDryRun)
-        lines.emplace_back(endOfDryRun);
     if (m_common.printsJson)
         printBody(printIndented(jsonObject(outcomes)));
     else
         printLines(lines);
+    if (m_options.isDryRun && !m_common.printsJson)
+        printEndOfDryRun();
 
     std::vector<std::string> secrets;
     for (const auto &[name, version] : secretPinsOf(m_documents.at(m_options.target)))

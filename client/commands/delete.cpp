@@ -4,11 +4,14 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
+#include "commands/common/clusterpaths.h"
 #include "commands/common/folderfile.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
+#include "commands/deletionplan.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/dryrun.h"
 #include "net/instancelist.h"
 #include "net/refusal.h"
 
@@ -36,6 +39,31 @@ int deleteResource(CommonOptions &common, const std::string &path)
     return requester.exitCode();
 }
 
+/// Lets a node check the deletion of each of these paths, and ends the output of a dry run.
+int checkDeletions(CommonOptions &common, const std::vector<std::string> &paths)
+{
+    JsonMembers outcomes; // As in the response to a restore
+    for (const std::string &path : paths) {
+        const HttpResponse response = checkWrite(common.nodes, commandRequest("DELETE", path));
+        const std::string advice = response.status == 404 ? adviceForPath(common.nodes, path, response) : "";
+        if (const int code = reportCheck(response, common.printsJson, advice); code != Success)
+            return code;
+        outcomes[resourceOfPath(path)] = jsonString("deleted");
+    }
+    if (common.printsJson)
+        printBody(printIndented(jsonObject(outcomes)));
+    else
+        printEndOfDryRun();
+    return Success;
+}
+
+int deleteDry(CommonOptions &common, const std::string &path)
+{
+    if (!common.printsJson)
+        printLines(describeDeletion(common.nodes, resourceOfPath(path)));
+    return checkDeletions(common, {path});
+}
+
 /// Deletes the expired hosts of a service. It checks their states again after it has read their versions, and deletes
 /// only these versions. So a host stays if it comes back at any time.
 class ExpiredHostDeleter
@@ -47,11 +75,13 @@ public:
     }
 
     int run(const std::string &service);
+    int runDry(const std::string &service);
 
 private:
     using Requests = std::map<std::string, JsonMembers>; ///< By their paths
 
     std::vector<std::string> findExpired(const std::string &service);
+    std::map<std::string, ConfigValue> readExpired(const std::string &service);
     std::size_t deleteHosts(const Requests &deletions);
     std::map<std::string, ConfigValue> sendInBatches(const Requests &requests, const std::string &route);
 
@@ -63,10 +93,7 @@ private:
 
 int ExpiredHostDeleter::run(const std::string &service)
 {
-    Requests reads;
-    for (const std::string &host : findExpired(service))
-        reads[host] = {{"method", jsonString("GET")}};
-    std::map<std::string, ConfigValue> versions = sendInBatches(reads, "/batch");
+    std::map<std::string, ConfigValue> versions = readExpired(service);
     Requests deletions;
     for (const std::string &host : versions.empty() ? std::vector<std::string>() : findExpired(service)) {
         if (versions.contains(host))
@@ -78,6 +105,30 @@ int ExpiredHostDeleter::run(const std::string &service)
     if (m_exitCode == Success && m_isCutShort)
         return logError("The service has too many hosts for one list. Repeat the command.");
     return m_exitCode;
+}
+
+int ExpiredHostDeleter::runDry(const std::string &service)
+{
+    const std::map<std::string, ConfigValue> versions = readExpired(service);
+    if (m_exitCode != Success)
+        return m_exitCode;
+    std::vector<std::string> hosts;
+    std::vector<std::string> lines;
+    for (const auto &[host, version] : versions)
+        lines.push_back("delete " + hosts.emplace_back(host));
+    if (!m_common.printsJson)
+        printLines(lines.empty() ? std::vector{service + " has no expired host."} : lines);
+    const int code = checkDeletions(m_common, hosts);
+    return code == Success && m_isCutShort ? logError("The service has too many hosts for one list.") : code;
+}
+
+/// Returns the responses to reads of the expired hosts, by their paths.
+std::map<std::string, ConfigValue> ExpiredHostDeleter::readExpired(const std::string &service)
+{
+    Requests reads;
+    for (const std::string &host : findExpired(service))
+        reads[host] = {{"method", jsonString("GET")}};
+    return sendInBatches(reads, "/batch");
 }
 
 /// Also returns the instances that have no host.
@@ -148,7 +199,8 @@ std::map<std::string, ConfigValue> ExpiredHostDeleter::sendInBatches(const Reque
             if (status.starts_with('2'))
                 results[paths[i]] = responses[i];
             else if (status != "404" && status != "412" && m_exitCode == Success)
-                m_exitCode = logError(paths[i] + ": " + parseResponse(responses[i].at("body").text).at("detail").text);
+                m_exitCode = logError(paths[i] + ": " + parseResponse(responses[i].at("body").text).at("detail").text,
+                                      status == "503" ? NoNode : Failure);
         }
     }
     return results;
@@ -175,12 +227,15 @@ Command makeDeleteCommand(CommonOptions &common)
     };
     command.options = joinOptions({own, changeOptions(common, *change)});
     command.examples = {{"Delete an application", "nesoi delete /app/shop --reason \"moved to /app/store\""},
+                        {"Show what would go with it, and which instances use it", "nesoi delete /app/shop --dry-run"},
                         {"Remove one file of a folder in steps", "nesoi delete /app/web/files/old.conf --rollout"},
                         {"Remove hosts that are gone for good", "nesoi delete /srv/shop --expired"}};
     command.check = [path, onlyExpired, change, &common]() -> std::optional<Error> {
-        if ((change->isDryRun || change->rollsOut) && !FolderFilePath::parse(*path))
-            return wrongValue("--dry-run and --rollout need a file of a folder, such as /app/web/files/old.conf",
-                              *path);
+        const bool isOfFolder = FolderFilePath::parse(*path).has_value();
+        if (change->rollsOut && !isOfFolder)
+            return wrongValue("--rollout needs a file of a folder, such as /app/web/files/old.conf", *path);
+        if (change->isDryRun && !isOfFolder && !*onlyExpired && !hasOwnHistory(path->substr(0, path->find('?'))))
+            return wrongValue("--dry-run needs one application, file, schema, host, web-hook, token or policy", *path);
         if (!*onlyExpired)
             return checkCopies(common, *path);
         std::optional<Error> problem = normalizeResourcePath("delete --expired", *path);
@@ -191,6 +246,8 @@ Command makeDeleteCommand(CommonOptions &common)
     command.run = [path, onlyExpired, change, patchName, &common] {
         if (const std::optional<FolderFilePath> file = FolderFilePath::parse(*path))
             return changeFolderFile(common, {.file = *file, .patchName = *patchName}, {}, *change);
+        if (change->isDryRun)
+            return *onlyExpired ? ExpiredHostDeleter(common).runDry(*path) : deleteDry(common, *path);
         return *onlyExpired ? ExpiredHostDeleter(common).run(*path) : deleteResource(common, *path);
     };
     return command;

@@ -12,6 +12,7 @@
 #include "common/text/names.h"
 #include "net/clustertime.h"
 #include "net/copies.h"
+#include "net/dryrun.h"
 #include "net/outcome.h"
 #include "net/refusal.h"
 
@@ -135,6 +136,30 @@ int reportTokenRefusal(const CommonOptions &common, const HttpResponse &response
     return logRefusal(response, advice);
 }
 
+int refuseExistingToken(const std::string &name)
+{
+    return logError("The token " + name
+                    + " already exists, and is unchanged. For a new secret, use `nesoi token rotate " + name
+                    + "`. To change its permissions, use `nesoi token set " + name + "`.");
+}
+
+/// Returns the exit code that createToken() would have.
+int checkNewToken(Nodes &nodes, const ConfigValue &document)
+{
+    HttpRequest probe;
+    probe.url = "/livez";
+    // Compat(0.5.0): Its dry run needs no node, so a script may use it just to print a document.
+    if (const HttpResponse response = sendAndWait(nodes, std::move(probe)); response.status == 0) {
+        log("Warning: no node has checked the token. " + problemOf(response));
+        return Success;
+    }
+    const std::string name = stringMember(document, "name");
+    HttpRequest request = commandRequest("PUT", "/tokens/" + name, printCompact(document));
+    request.fields.emplace_back("If-None-Match: *");
+    const HttpResponse response = checkWrite(nodes, std::move(request));
+    return response.status == 412 ? refuseExistingToken(name) : reportCheck(response, false);
+}
+
 int createToken(CommonOptions &common, const ConfigValue &document)
 {
     const std::string name = stringMember(document, "name");
@@ -154,8 +179,7 @@ int createToken(CommonOptions &common, const ConfigValue &document)
     if (response.isConflict()) {
         if (common.printsJson)
             printBody(response.body);
-        return logError("The token " + name + " already exists, and is unchanged. " + rotation
-                        + " To change its permissions, use `nesoi token set " + name + "`.");
+        return refuseExistingToken(name);
     }
     // Compat(0.2.0): These nodes know neither `quota` nor `trust`.
     if (hasProblemType(response, "unknown-member"))
@@ -391,7 +415,7 @@ Command makeTokenCreateCommand(CommonOptions &common)
             {"--quota BYTES", &arguments.quota, "How much the token may store, such as 10M"},
         },
         trustOptions(arguments),
-        {{"--dry-run", &state->isDryRun, "Only prints the token as JSON"}},
+        {dryRunOption(state->isDryRun, "Only prints the token as JSON, and checks it")},
     });
     for (Option &option : command.options)
         option.refusesEmptyValue = !option.isFlag();
@@ -423,7 +447,7 @@ Command makeTokenCreateCommand(CommonOptions &common)
         }
         if (state->isDryRun) {
             printBody(printIndented(state->document));
-            return Success;
+            return checkNewToken(common.nodes, state->document);
         }
         const std::string &expires = state->arguments.expires;
         return expires.empty() ? createToken(common, state->document)

@@ -80,8 +80,10 @@ private:
     bool checkLastRevert();
     bool checkLastRollout(const HttpResponse &current);
     int undo(const HttpResponse &current);
+    int check(const HttpResponse &current, SchemaUndo &schema);
     [[nodiscard]] std::string adviceFor(const HttpResponse &refusal) const;
     int rollOut(const HttpResponse &current);
+    [[nodiscard]] HttpRequest writeRequest(const HttpResponse &current) const;
     WriteOutcome write(const HttpResponse &current);
     int store(const HttpResponse &current);
     void printResult(const HttpResponse &response, bool isNew);
@@ -118,7 +120,8 @@ int UndoCommand::run()
     if (exists && hasEarlierText(parseResponse(current.body))
         && !(mayHurry && canBeHurried(m_common.nodes, m_path, current))) {
         printBody(m_common.printsJson ? current.body : "Nothing differs.\n");
-        return m_options.isDryRun ? Success : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
+        return m_options.isDryRun ? checkUnchangedCopies(m_common.nodes)
+                                  : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
     }
     if (mayHurry && m_options.version.empty()) {
         std::optional<HttpResponse> meant = chooseEmergencyUndo(m_common.nodes, m_path, current, m_earlier);
@@ -170,22 +173,39 @@ int UndoCommand::undo(const HttpResponse &current)
     const std::vector<std::string> ofSchema = schema.describe(m_options.showsSecrets);
     if (!m_common.printsJson)
         printLines(ofSchema);
+    if (m_options.isDryRun && m_common.printsJson)
+        printBody(m_earlier.body);
+    else if (m_options.isDryRun)
+        printEndOfDryRun();
     if (const std::optional<HttpResponse> &refusal = schema.refusal()) {
         const int code = reportRefusal(*refusal, m_common.printsJson && !m_options.isDryRun);
         log(schema.advice());
-        if (!m_options.isDryRun)
-            return code;
-    }
-    if (m_options.isDryRun) {
-        printBody(m_common.printsJson ? m_earlier.body : endOfDryRun + std::string("\n"));
-        return Success;
+        return code;
     }
     if (!ofSchema.empty() && m_options.returnsAtOnce)
         return logError("The schema can return only after the rollout has succeeded. Leave out --no-wait.");
+    if (m_options.isDryRun)
+        return check(current, schema);
     const bool isOrdinary = !rollsOut && !m_common.nodes.isEmergency && current.status == 200;
     if (!ofSchema.empty() && isOrdinary && get(m_path + "/policy").status == 200)
         return store(current); // The policy refuses it, so the schema must not change.
     return schema.run([&] { return rollsOut ? rollOut(current) : store(current); }, m_common.printsJson);
+}
+
+/// Returns the exit code that the real undo would have. SchemaUndo has checked the schema of an application.
+int UndoCommand::check(const HttpResponse &current, SchemaUndo &schema)
+{
+    if (const int code = schema.checkBridge(); code != Success)
+        return code;
+    if (m_options.rollsOut)
+        return rollOut(current);
+    const HttpResponse response = checkWrite(m_common.nodes, writeRequest(current), parseResponse(m_earlier.body));
+    if (!schema.describe(false).empty() && hasProblemType(response, "schema-violation"))
+        return Success;
+    if (response.status / 100 != 2)
+        return reportRefusal(response, false, adviceFor(response));
+    logWarnings(response.warnings, stringMember(parseResponse(m_earlier.body), "updated_at"));
+    return Success;
 }
 
 std::string UndoCommand::adviceFor(const HttpResponse &refusal) const
@@ -251,12 +271,18 @@ int UndoCommand::rollOut(const HttpResponse &current)
     return rollOutChange(m_common.nodes, parseResponse(current.body), candidate, "That version", m_options).exitCode;
 }
 
-WriteOutcome UndoCommand::write(const HttpResponse &current)
+HttpRequest UndoCommand::writeRequest(const HttpResponse &current) const
 {
-    HttpRequest request = commandRequest(
-        "PUT", withCopies(withPinParameters(m_path, earlierPins(current)), m_common.nodes), m_earlier.body);
+    HttpRequest request = commandRequest("PUT", withPinParameters(m_path, earlierPins(current)), m_earlier.body);
     if (namesApplication(m_path) && ignoresPatches(parseResponse(m_earlier.body))) // They must stay ignored.
         request.url = withParameter(request.url, "restore=true");
+    return request;
+}
+
+WriteOutcome UndoCommand::write(const HttpResponse &current)
+{
+    HttpRequest request = writeRequest(current);
+    request.url = withCopies(request.url, m_common.nodes);
     return WriteSender(m_loop, m_common.nodes)
         .replace(std::move(request), current.status == 200 ? current.etag : "",
                  [this](const ConfigValue &version) { return hasEarlierText(version); });
@@ -328,7 +354,9 @@ Command makeUndoCommand(CommonOptions &common)
                 return version.error();
             options->version = *version;
         }
-        options->printsJson = common.printsJson;
+        // In a dry run, the check of a rollout must add nothing to the standard output.
+        options->printsJson = common.printsJson && !options->isDryRun;
+        options->hasShownChange = options->skipsSchema = options->isDryRun;
         return UndoCommand(common, *options).run();
     };
     return command;

@@ -38,6 +38,12 @@ public:
     /// Returns whether instances must wait for a turn to get the stored version. updatedAt: of that version.
     [[nodiscard]] bool waitFor(const std::string &application, const std::string &updatedAt);
     [[nodiscard]] bool areAllKnown() const { return m_doubt.empty(); }
+    /// Returns why instances may be missing, as a phrase.
+    [[nodiscard]] const std::string &doubt() const { return m_doubt; }
+    [[nodiscard]] const std::set<std::string> &hostsOf(const std::string &application)
+    {
+        return m_users[application].hosts;
+    }
 
 private:
     class Reader;

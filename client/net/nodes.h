@@ -59,6 +59,7 @@ struct Nodes {
     std::optional<std::string> refusedToken;
     Clock::time_point refusedUntil;
     bool hasWarnedOfLeader = false;
+    bool hasWarnedOfOldCheck = false; ///< A node was too old to check a dry run.
 
     /// Follows changes of the URLs, and of the addresses of their names.
     void updateTargets();

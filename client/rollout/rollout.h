@@ -30,6 +30,9 @@ struct RolloutOptions {
     bool allowsUntested = false; ///< Stores a change that no instance can try.
     bool retries = false; ///< Also rolls out the stored file, if instances have refused it.
     bool isDryRun = false; ///< Only shows and checks the change.
+    /// For a dry run: the command has printed its own output, so the steps go to the standard error output.
+    bool hasShownChange = false;
+    bool skipsSchema = false; ///< For a dry run: the command has checked the schema, which it may change first.
     bool returnsAtOnce = false; ///< Does not wait for the end.
     bool showsSecrets = false; ///< In differences
     bool printsJson = false; ///< Prints only the last state of the rollout, as the node sends it.

@@ -130,6 +130,9 @@ private:
     void preview();
     int runDry();
     int showPlan();
+    int checkRequest(bool startsRollout, const HttpResponse &content);
+    [[nodiscard]] bool isAccepted(const HttpResponse &check) const;
+    [[nodiscard]] HttpRequest startRequest() const;
     HttpResponse sendStart(bool isDryRun);
     [[nodiscard]] bool triesCandidate(const std::string &record) const;
     [[nodiscard]] bool isPending(const RolloutRecord &state) const;
@@ -217,27 +220,28 @@ int RolloutStarter::runDry()
     } else if (const int code = showPlan(); code != Success) {
         return code;
     }
-    m_follower.printLine(endOfDryRun);
+    if (!m_options.printsJson && !m_options.hasShownChange)
+        printEndOfDryRun();
     return Success;
 }
 
 int RolloutStarter::showPlan()
 {
     const HttpResponse content = checkContent(m_nodes, conditionalRequest(false)); // The preview ignores the schema.
-    if (content.status != 200)
+    if (!isAccepted(content))
         return report(content).exitCode;
     if (const int code = m_nodes.isEmergency ? Success : check(false); code != Success)
         return code;
     logWarnings(m_preview.status == 200 ? m_preview.warnings : content.warnings);
     if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body)) {
+        if (const int code = checkRequest(true, content); code != Success)
+            return code;
         m_follower.warn(*plan);
         for (const std::string &line : RolloutReport(*plan).planLines())
             m_follower.printLine(line);
     } else if (m_nodes.isEmergency || hasProblemType(m_preview, "no-instances")) {
-        const JsonMembers written{{m_path, parseResponse(content.body)}};
-        if (const HttpResponse write = m_proposesUntested ? content : checkWrites(m_nodes, written);
-            write.status != 200)
-            return report(write).exitCode;
+        if (const int code = checkRequest(m_proposesUntested, content); code != Success)
+            return code;
         m_follower.printLine("The change would be stored without a rollout.");
     }
     const ConfigValue policy = parseResponse(m_follower.send(commandRequest("GET", m_path + "/policy")).body);
@@ -248,6 +252,19 @@ int RolloutStarter::showPlan()
     if (m_options.printsJson)
         printBody(m_preview.status == 200 ? m_preview.body : content.body);
     return Success;
+}
+
+/// Checks the request with which run() would start the rollout, or store the candidate. content: from checkContent().
+int RolloutStarter::checkRequest(bool startsRollout, const HttpResponse &content)
+{
+    const HttpResponse response = checkWrite(m_nodes, startsRollout ? startRequest() : conditionalRequest(false),
+                                             content.status == 200 ? parseResponse(content.body) : ConfigValue());
+    return isAccepted(response) ? Success : report(response).exitCode;
+}
+
+bool RolloutStarter::isAccepted(const HttpResponse &check) const
+{
+    return check.status / 100 == 2 || (m_options.skipsSchema && hasProblemType(check, "schema-violation"));
 }
 
 void RolloutStarter::preview()
@@ -274,7 +291,7 @@ HttpRequest RolloutStarter::conditionalRequest(bool startsRollout) const
     return request;
 }
 
-HttpResponse RolloutStarter::sendStart(bool isDryRun)
+HttpRequest RolloutStarter::startRequest() const
 {
     HttpRequest request = conditionalRequest(true);
     std::string metric = m_options.metric; // Nodes refuse control characters in a URL, even encoded ones.
@@ -289,11 +306,18 @@ HttpResponse RolloutStarter::sendStart(bool isDryRun)
           std::pair("metric_limit=", m_options.metricLimit), std::pair("metric_name=", m_options.metricName),
           std::pair("urgent=", std::string(m_options.isUrgent ? "true" : "")),
           std::pair("allow_untested=", std::string(m_proposesUntested ? "true" : "")),
-          std::pair("retry=", std::string(m_options.retries ? "true" : "")),
-          std::pair("dry_run=", std::string(isDryRun ? "true" : ""))}) {
+          std::pair("retry=", std::string(m_options.retries ? "true" : ""))}) {
         if (!value.empty())
             request.url = withParameter(request.url, name + percentEncoded(value));
     }
+    return request;
+}
+
+HttpResponse RolloutStarter::sendStart(bool isDryRun)
+{
+    HttpRequest request = startRequest();
+    if (isDryRun)
+        request.url = withParameter(request.url, "dry_run=true");
     request.isRepeatable = isDryRun;
     return m_follower.send(std::move(request));
 }
@@ -521,6 +545,9 @@ RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const Rollo
 RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate candidate, const std::string &name,
                             const RolloutOptions &options)
 {
+    std::optional<OutputAsLog> asLog;
+    if (options.hasShownChange)
+        asLog.emplace();
     candidate.storedPins = pinsOfReferences(current);
     candidate.base = current;
     const std::string path = "/app/" + candidate.application;
@@ -547,7 +574,7 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
     if (candidate.patches && candidate.changesPatches())
         setPatches(*after, *candidate.patches);
     setPins(*after, candidate.pins);
-    if (!options.printsJson)
+    if (!options.printsJson && !options.hasShownChange)
         printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(current, *after));
     if (!filesThatLeave(current, after->at("config")).empty())
         log(originalsNote);

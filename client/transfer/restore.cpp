@@ -346,11 +346,16 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options)
     if (options.rollsOut && !options.isDryRun)
         return rollOutBackup(nodes, file, upload, options);
     upload.isDryRun = options.isDryRun;
-    if (options.printsJson)
-        return sendAndPrintChanges(nodes, file, upload);
     const bool repeatsPreview = terminal >= 0 && isatty(STDOUT_FILENO) != 0;
     RestoreReport report = repeatsPreview ? RestoreReport(stdout, maxListedOnTerminal) : RestoreReport(stdout);
-    return sendAndReport(nodes, file, upload, report, options.showsSecrets);
+    const int exitCode = options.printsJson ? sendAndPrintChanges(nodes, file, upload)
+                                            : sendAndReport(nodes, file, upload, report, options.showsSecrets);
+    if (exitCode != Success || !options.rollsOut)
+        return exitCode;
+    RestoreOptions check = options;
+    check.hasShownChange = true;
+    check.printsJson = upload.printsJson = false;
+    return rollOutBackup(nodes, file, upload, check);
 }
 
 } // namespace nesoi::client

@@ -10,6 +10,7 @@
 #include "base/progress.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/dryrun.h"
 #include "net/outcome.h"
 #include "net/refusal.h"
 
@@ -227,7 +228,7 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
     UploadResponse reader(upload, progress);
     bool isSent = false;
     HttpRequest request = commandRequest("POST", upload.target);
-    request.url = upload.isDryRun ? withParameter(request.url, "dry_run=true") : withCopies(request.url, nodes);
+    request.url = withCopies(upload.isDryRun ? withParameter(request.url, "dry_run=true") : request.url, nodes);
     if (file.isDataFile())
         request.contentType = "application/vnd.sqlite3";
     if (file.isGzip())
@@ -305,6 +306,8 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
             else if (unlisted && !listsWrites)
                 unlisted->warn();
             upload.finished();
+            if (upload.isDryRun)
+                warnOfUncheckedCopies(nodes, response);
             return upload.isDryRun || confirmCopies(response, nodes) ? Success : Failure;
         }
         const bool needsRepeatHint = mayHaveWritten || attempt.needsRepeatHint;

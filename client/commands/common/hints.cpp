@@ -30,6 +30,7 @@ constexpr auto commandHabits = std::to_array<Habit>({
     {"move,mv,rename",
      "To rename an application, use nesoi copy and then nesoi delete. Its history and web-hooks stay with the old "
      "name."},
+    {"apply --dry-run", "To see and check what apply would change: nesoi diff FOLDER"},
     {"unset,delete PATH KEY", "To remove a key: nesoi set /app/NAME KEY=null"},
     {"register", "To register a host, use nesoi run --srv NAME, or nesoi put /srv/NAME/HOST."},
     {"schema", "To store a schema: nesoi put /app/NAME/schema FILE"},

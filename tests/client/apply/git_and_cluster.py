@@ -295,7 +295,8 @@ class UndoingSchemas(FolderTest):
         self.change("integer")
         self.protect()
         history = self.node.get(SCHEMA + "/history")
-        self.assertIn('"string" → "integer"', self.admin(0, "undo", SHOP, "--dry-run").stdout)
+        for code, options in (1, []), (0, ["--emergency", "--reason", "outage"]):
+            self.assertIn('"string" → "integer"', self.admin(code, "undo", SHOP, "--dry-run", *options).stdout)
         self.assertIn("--rollout", self.admin(1, "undo", SHOP).stderr)
         self.assertIn(f"nesoi undo {SHOP}\n", self.admin(1, "undo", SCHEMA, history[-1]["etag"]).stderr)
         self.assertEqual(self.node.get(SCHEMA + "/history"), history)

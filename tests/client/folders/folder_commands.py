@@ -265,7 +265,7 @@ class SingleFiles(FolderTest):
                 (1, "--for eu", "set", SHOP, "--for", "eu", "main.conf=a", "--rollout"),
                 (2, "undo needs one application", "undo", SITE),
                 (2, "Name the new FILE", "rollout", SITE),
-                (2, "need a file of a folder", "delete", SHOP, "--dry-run"),
+                (2, "needs a file of a folder", "delete", SHOP, "--rollout"),
                 (2, "needs a file of a folder", "delete", SHOP, "--for", "eu")):
             self.assertIn(text, self.refusal(code, *arguments))
         self.assertIn("pool.yaml", self.refusal(1, "put", SHOP + "/files/pool.yaml", text="a: ["))

@@ -1,14 +1,15 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""--dry-run of set, put and rollout."""
+"""What dry runs print. every_dry_run.py compares their exit codes with those of the real commands."""
 
 import json
 
 from support.client.changes import CONFIG, SCHEMA, SHOP
 from support.client.policies import EMERGENCY, PolicyTest
-from support.client.rollouts import DIFFERENCE
+from support.client.rollouts import DIFFERENCE, NEVER
 from support.needs import needs
+from support.patience import eventually
 
 END = "Nothing is written, because this is a dry run.\n"
 SET = ("set", SHOP, "pool.max=2000")
@@ -85,5 +86,63 @@ class DryRuns(PolicyTest):
         self.run_dry(0, "put", SCHEMA, text='{"required": ["pool"]}')
         self.run_dry(1, "put", SCHEMA, text='{"required": ["other"]}')
         policy = self.run_dry(0, "put", "/policies/p", text="name: p\ncovers: /app/shop\n", token="admin")
-        self.assertIn("may still refuse", policy.stderr)
+        self.assertIn("/app/shop", policy.stdout)
         self.run_dry(2, "put", "/cluster/voters", text="{}", token="admin")
+
+    def test_a_deletion_shows_what_goes_what_stays_and_the_instances(self):
+        self.run_as("ci", 0, "set", SHOP, "--for", "eu", "pool.max=5")
+        self.run_as("ci", 0, "put", SCHEMA, text="{}")
+        self.node.put(f"{SHOP}/web-hooks/chat", {"endpoint": f"{self.node.url}/livez"})
+        self.assertIn("Used by: no live instance with --srv\n", self.run_dry(0, "delete", SHOP).stdout)
+        self.report("web1", "web2", version=self.node.get(SHOP)["updated_at"])
+        self.run_as("ci", 0, *SET, "--rollout", "--no-wait", "--timeout", NEVER)
+        self.await_state("running")
+        self.assertEqual(self.run_dry(0, "delete", SHOP).stdout, (
+            f"delete {SHOP}\n  Goes with it: the patch for eu\n  Goes with it: the running rollout\n"
+            f"  Stays: {SCHEMA}\n  Stays: {SHOP}/web-hooks/chat\n  Used by: /srv/shop/web1, /srv/shop/web2\n"
+            f"  Nodes do not know the programs that run without --srv.\n{END}"))
+        self.assertEqual(json.loads(self.run_dry(0, "delete", SHOP, "--json").stdout), {SHOP: "deleted"})
+        self.node.put("/tokens/bob", {"allow": {SHOP: "write"}})
+        self.assertIn("instances may be missing", self.run_dry(0, "delete", SHOP, token="bob").stdout)
+        self.run_as("ci", 0, "delete", SHOP)
+        eventually("the rollout is gone", lambda: self.node.request("GET", f"{SHOP}/rollout")[0] == 404)
+        for path in SCHEMA, f"{SHOP}/web-hooks/chat":
+            self.node.get(path)
+
+    def test_other_deletions_show_their_effects_too(self):
+        self.report("web1", ttl=NEVER)
+        self.run_as("admin", 0, "disable", "/srv/shop/web1")
+        host = self.run_dry(0, "delete", "/srv/shop/web1", token="admin").stdout
+        self.assertRegex(host, r"Stays: /srv/shop/web1/maintenance\n.*comes back")
+        self.run_as("admin", 0, "delete", "/srv/shop/web1")
+        self.node.get("/srv/shop/web1/maintenance")
+        self.run_as("ci", 0, "hook", "add", SHOP, "chat", f"{self.node.url}/livez")
+        self.assertIn(f"Stays: {SHOP}/web-hooks/chat", self.run_dry(0, "delete", "/tokens/ci", token="admin").stdout)
+        self.protect()
+        self.assertIn("Warning", self.run_dry(0, "delete", "/policies/prod", token="admin").stderr)
+        self.assertIn("Did you mean /app/shop", self.run_dry(1, "delete", "/app/shpo").stderr)
+        self.run_dry(2, "delete", "/cluster/voters", token="admin")
+
+    def test_dots_in_a_path_cannot_make_the_write_a_real_one(self):
+        self.node.put("/srv/web-hooks/one", {"endpoints": {}})
+        for dots in "..", "%2e%2e":
+            result = self.run_dry(1, "delete", f"/{dots}/srv/web-hooks/one", token="admin")
+            self.assertIn("must not contain", result.stderr)
+
+    def test_a_refused_undo_still_prints_its_differences(self):
+        self.run_as("ci", 0, *SET)
+        self.node.put("/tokens/bob", {"allow": {"/app": "read"}})
+        for options in [], ["--rollout"]:
+            result = self.run_dry(1, "undo", SHOP, *options, token="bob")
+            self.assertEqual(result.stdout, f"pool.max: 2000 → 20\n{END}")
+            self.assertIn("no write permission", result.stderr)
+        self.report("web1", version=self.node.get(SHOP)["updated_at"])
+        result = self.run_dry(0, "undo", SHOP, "--rollout", "--json")
+        self.assertEqual(json.loads(result.stdout)["config"], {"pool": {"max": 20}})
+        self.assertIn("Step 1 of 1: web1", result.stderr)
+
+    def test_a_token_is_printed_even_without_a_node(self):
+        self.node.kill()
+        result = self.run_as("admin", 0, "token", "create", "new", "--allow", "/app=read", "--dry-run")
+        self.assertEqual(json.loads(result.stdout), {"name": "new", "allow": {"/app": "read"}})
+        self.assertIn("no node has checked the token", result.stderr)

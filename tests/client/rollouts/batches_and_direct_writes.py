@@ -255,7 +255,7 @@ class OtherRollouts(TurnTest):
             self.assertIn("--abort", self.expect(1, "undo", SHOP, *options).stderr)
         self.assertEqual(self.stored(), b"a: 1")
         version = self.node.get(SHOP + "/history")[1]["etag"]
-        self.assertEqual(self.expect(0, "undo", SHOP, version, "--dry-run").stderr, "")
+        self.assertNotIn("rollout", self.expect(0, "undo", SHOP, version, "--dry-run").stderr)
         self.expect(0, "rollout", SHOP, "--abort", "--no-wait")
         self.assertIn("never stored", self.expect(0, "undo", SHOP).stderr)
         self.assertNotIn("never stored", self.expect(0, "undo", SHOP).stderr)

@@ -99,6 +99,7 @@ class Tokens(TokenTest):
         self.assertIn("is open", self.call(self.start_node(), "whoami").stderr)
 
     def test_options_become_fields(self):
+        self.node.kill()  # It would refuse these made-up keys.
         keys = {"keys": [{"kty": "EC"}]}
         document = self.document(
             "--preset", "instance", "--srv", "shop/{/kubernetes.io/pod/name}", "--quota", "3G", "--expires", "2d",

@@ -21,7 +21,7 @@ class WrongGuesses(RolloutTest):
             "logs": "mean history?", "version": "mean --version?", "create": "mean put?", "drain": "mean disable?",
             "describe": "mean get?", "cp a b": "mean copy?", "mv a b": "nesoi copy and then nesoi delete",
             "get services": "nesoi get /srv", "rollout status /app/shop": "nesoi rollout /app/NAME\n",
-            "rollout undo /app/shop": "--abort"})
+            "rollout undo /app/shop": "--abort", "apply config --dry-run": "nesoi diff FOLDER"})
 
     def test_a_wrong_option_leads_to_the_right_one(self):
         self.assert_hints(2, {

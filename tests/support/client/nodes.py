@@ -6,6 +6,7 @@
 import contextlib
 import http.client
 import http.server
+import re
 import json
 import sqlite3
 import subprocess
@@ -30,7 +31,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
             except ConnectionError:  # The test has ended during a long poll.
                 return
             text = response.read()
-        if self.command == "GET" or "dry_run=" in self.path or not self.server.loses_responses:
+        if self.command == "GET" or re.search("dry[-_]run", self.path) or not self.server.loses_responses:
             self.send_response_only(response.status)
             for name in {"ETag", "Content-Type"} & set(response.headers):
                 self.send_header(name, response.headers[name])

@@ -68,7 +68,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
 
     def is_write(self, body: bytes) -> bool:
         path = self.path.partition("?")[0]
-        only_reads = path.endswith("/check") or "dry_run=true" in self.path
+        only_reads = path.endswith("/check") or path.startswith("/dry-run/") or "dry_run=true" in self.path
         return self.command != "GET" and not only_reads and (path != "/batch" or b'"DELETE"' in body)
 
     def pass_on(self, body: bytes) -> tuple[int, list[tuple[str, str]], bytes]:
