@@ -255,7 +255,9 @@ Candidate candidateOf(const PlannedChange &change)
             change.pins,
             change.storedPins,
             patchesOf(change.document),
-            change.base};
+            change.base,
+            {},
+            change.knownWarnings};
 }
 
 ResultTest resultTestOf(const PlannedChange &change)

@@ -169,7 +169,7 @@ RolloutResult RolloutStarter::run()
     preview(); // If the dry run fails, the real request tells why.
     if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body))
         m_follower.warn(*plan);
-    logWarnings(m_preview.warnings, m_candidate.restored);
+    logWarnings(withoutKnownWarnings(m_preview.warnings, m_candidate.knownWarnings), m_candidate.restored);
 
     const std::optional<ProposalRecord> other = m_options.isUrgent ? m_follower.fetchProposal() : std::nullopt;
     const HttpResponse response = sendStart(false);
@@ -484,7 +484,7 @@ RolloutResult RolloutStarter::store()
     if (m_options.printsJson)
         printBody(response.body);
     affected.logChange(m_path, response.etag);
-    logWarnings(response.warnings, m_candidate.restored);
+    logWarnings(withoutKnownWarnings(response.warnings, m_candidate.knownWarnings), m_candidate.restored);
     return {confirmCopies(response, m_nodes) ? Success : Failure};
 }
 

@@ -33,6 +33,7 @@ struct Candidate {
     std::optional<ConfigValue> patches{}; ///< All that it has, as from patchesOf(). Nothing: those of the base.
     ConfigValue base{}; ///< The document that it replaces. rollOutChange() sets it.
     std::string restored{}; ///< For an undo: the timestamp of the version that it brings back
+    ApiWarnings knownWarnings{}; ///< Those that the caller has logged already
 
     [[nodiscard]] bool changesPatches() const;
     /// Returns the request that writes it, or that starts its rollout. It has no condition.

@@ -41,7 +41,7 @@ class WithoutSecrets(ChangeTest):
 
     def test_the_rollout_of_a_folder_warns(self):
         self.reset()
-        self.assertIn(WARNING, self.expect(0, "apply", self.files, "--rollout", "--allow-untested").stderr)
+        self.assertEqual(self.expect(0, "apply", self.files, "--rollout", "--allow-untested").stderr.count(WARNING), 1)
 
     def test_a_patch_warns(self):
         self.reset()
