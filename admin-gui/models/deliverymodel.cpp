@@ -68,10 +68,14 @@ void DeliveryModel::setAttempts(const QList<DeliveryAttempt> &attempts, const Cl
 
 QString DeliveryModel::reasonText(const DeliveryAttempt &attempt)
 {
+    // Only the node's sentence says where a redirect leads, or which step has taken too long.
+    if (attempt.status / 100 == 3 && !attempt.reason.isEmpty())
+        return attempt.reason;
     if (attempt.outcome == "refused" && attempt.status > 0)
         //: %1: an HTTP status, such as 503.
         return tr("The receiver responded with status %1.").arg(attempt.status);
-    if (attempt.outcome == "timeout")
+    if (attempt.outcome == "timeout"
+        && (attempt.reason.isEmpty() || attempt.reason.contains(u"did not respond within")))
         //: %1: a duration, such as "10.0 s".
         return tr("The receiver did not respond within %1.").arg(durationText(attempt.durationMs));
     return attempt.reason;

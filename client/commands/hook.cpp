@@ -155,7 +155,9 @@ std::string describeFailedDelivery(const ConfigValue &attempt, bool showsSecrets
 {
     std::string said = showsSecrets ? attempt.at("response").text : maskSecretsInText(attempt.at("response").text);
     said.erase(said.find_last_not_of(" \r\n") + 1);
-    return attempt.at("reason").text + (said.empty() ? "" : " Its response: " + shownPart(said));
+    const std::string &reason = attempt.at("reason").text; // It may have the URL of a redirect.
+    return (showsSecrets ? reason : maskSecretsInText(reason))
+        + (said.empty() ? "" : " Its response: " + shownPart(said));
 }
 
 int runHookTest(CommonOptions &common, const HookOptions &options)
@@ -167,8 +169,10 @@ int runHookTest(CommonOptions &common, const HookOptions &options)
     const ConfigValue attempt = parseResponse(*text);
     if (common.printsJson) {
         ConfigValue shown = attempt;
-        if (const std::string &said = attempt.at("response").text; !said.empty() && !options.showsSecrets)
-            shown.set("response", jsonString(maskSecretsInText(said)));
+        for (const char *key : {"reason", "response"}) {
+            if (const std::string &said = attempt.at(key).text; !said.empty() && !options.showsSecrets)
+                shown.set(key, jsonString(maskSecretsInText(said)));
+        }
         printBody(printIndented(shown));
     }
     if (attempt.at("outcome").text != "received")

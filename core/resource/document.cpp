@@ -5,9 +5,10 @@
 
 #include "common/text/encoding.h"
 #include "common/values/jsonsyntax.h"
+#include "resource/hookendpoint.h"
 #include "resource/hookregistration.h"
 
-#include <QUrl>
+#include <QString>
 
 #include <algorithm>
 #include <charconv>
@@ -22,7 +23,6 @@ namespace
 
 constexpr QByteArrayView unstamped("0000-00-00 00:00:00.000000");
 constexpr double maxSeconds = 10.0 * 365 * 24 * 3600;
-constexpr qsizetype maxEndpointBytes = 2048;
 
 using Type = JsonMember::Type;
 
@@ -90,16 +90,6 @@ std::optional<Problem> checkHost(const CanonicalObject &object, const DocumentLi
     return checkSeconds(object, "reap");
 }
 
-bool isEndpoint(const QByteArray &text)
-{
-    const auto isVisible = [](char c) { return c > ' ' && c < '\x7F'; };
-    if (text.size() > maxEndpointBytes || !std::all_of(text.begin(), text.end(), isVisible))
-        return false;
-    const QUrl url = QUrl::fromEncoded(text, QUrl::StrictMode);
-    return url.isValid() && (url.scheme() == QLatin1String("http") || url.scheme() == QLatin1String("https"))
-        && !url.host().isEmpty() && url.port() != 0 && !url.hasFragment();
-}
-
 /// The message does not repeat the input, because it may be a secret.
 Problem badSecret(QByteArrayView what)
 {
@@ -163,13 +153,8 @@ std::optional<Problem> checkHook(const CanonicalObject &object)
     if (!endpoint)
         return endpoint.error();
     const auto chat = ChatAddress::parse((*endpoint)->string);
-    if (!isEndpoint(chat ? chat->url : (*endpoint)->string))
-        return Problem{
-            400, "bad-endpoint",
-            "`endpoint` must be an absolute http or https URI with a host, without a fragment, of at most "
-            "2048 ASCII characters; anything else is percent-encoded. For a chat service, put slack+, mattermost+ or "
-            "discord+ before it.",
-            "/endpoint"};
+    if (const auto fault = findFaultOfEndpoint(chat ? chat->url : (*endpoint)->string))
+        return Problem{400, "bad-endpoint", *fault, "/endpoint"};
     return std::nullopt;
 }
 

@@ -18,7 +18,8 @@ namespace
 qsizetype bytesOf(const HookAttempt &attempt)
 {
     return qsizetype(sizeof(HookAttempt)) + attempt.id.size() + attempt.response.excerpt.size()
-        + attempt.response.reason.size() * qsizetype(sizeof(QChar)) + 100; // Overhead of the containers.
+        + (attempt.response.reason.size() + attempt.response.loggedReason.size()) * qsizetype(sizeof(QChar))
+        + 100; // Overhead of the containers.
 }
 
 constexpr MonotonicMs window = 60'000;
@@ -60,16 +61,16 @@ void HookLogger::note(const Record &hook, const std::optional<HookState> &before
     const QByteArray text = hook.path().text();
     const char *path = text.constData();
     const QByteArray receiver = receiverOf(parseHook(hook.body()).endpoint);
+    const QString &reason = response.loggedReason.isEmpty() ? response.reason : response.loggedReason;
     if (isFinal)
-        qCWarning(lcHooks, "%s was not confirmed by %s: %ls", path, receiver.constData(),
-                  qUtf16Printable(response.reason));
+        qCWarning(lcHooks, "%s was not confirmed by %s: %ls", path, receiver.constData(), qUtf16Printable(reason));
     else if (isGivenUp)
         qCWarning(lcHooks,
                   "%s has failed for a day (%s: %ls). It is tried again when its application or service changes.", path,
-                  receiver.constData(), qUtf16Printable(response.reason));
+                  receiver.constData(), qUtf16Printable(reason));
     else if (isFailed)
         qCWarning(lcHooks, "%s was not received by %s: %ls It is tried again for a day.", path, receiver.constData(),
-                  qUtf16Printable(response.reason));
+                  qUtf16Printable(reason));
     else
         qCInfo(lcHooks, "%s is received by %s again, after %d failures.", path, receiver.constData(), failures);
 }

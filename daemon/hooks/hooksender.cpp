@@ -89,7 +89,11 @@ struct HookExchange : QObject {
     void readBody() { excerpt += reply->readAll().left(HookResponse::maxExcerpt - excerpt.size()); }
     [[nodiscard]] HookResponse response() const;
     [[nodiscard]] HookResponse responseOfChat() const;
+    [[nodiscard]] HookResponse refusal(int status) const;
+    [[nodiscard]] QString whatIsLate() const;
+    [[nodiscard]] QString describeTlsFailure() const;
 
+    QUrl endpoint; ///< The URL of `request` may have another host.
     QNetworkRequest request;
     QByteArray body;
     QByteArray receiver;
@@ -103,7 +107,7 @@ struct HookExchange : QObject {
     QList<std::shared_ptr<QNetworkAccessManager>> networks; ///< The owners of its replies.
     QByteArray excerpt;
     bool isInHandshake = false; ///< The connection is new and its TLS handshake has not succeeded yet.
-    QString tlsProblem = u"The TLS handshake with the receiver failed."_s;
+    QString certificateError;
 };
 
 /// Returns the result when the reply has finished or the time is up. Qt's error texts are not used: they have the URL.
@@ -114,18 +118,57 @@ HookResponse HookExchange::response() const
     if (status / 100 == 2)
         return {.kind = Kind::Received, .status = status, .excerpt = excerpt};
     if (status >= 100 && status <= 999)
-        return {.kind = Kind::Refused,
-                .status = status,
-                .excerpt = excerpt,
-                .reason = u"The receiver responded with status %1."_s.arg(status),
-                .retryAfterMs = parseRetryAfter(reply->rawHeader("Retry-After"), wallMicroseconds() / 1000)};
+        return refusal(status);
     if (!reply || (!reply->isFinished() && status == 0) || reply->error() == QNetworkReply::TimeoutError
         || tunnel->progress().failure.kind == Kind::TimedOut)
         return {.kind = Kind::TimedOut,
-                .reason = u"The receiver did not respond within %1 ms."_s.arg(elapsed.elapsed())};
+                .reason = u"%1 within %2 ms."_s.arg(whatIsLate(), QString::number(elapsed.elapsed()))};
     if (isInHandshake && tunnel->progress().isSent)
-        return {.kind = Kind::TlsFailed, .reason = tlsProblem};
+        return {.kind = Kind::TlsFailed, .reason = describeTlsFailure()};
     return tunnel->progress().failure;
+}
+
+HookResponse HookExchange::refusal(int status) const
+{
+    constexpr qsizetype maxLocationSize = 300;
+    HookResponse result{.kind = HookResponse::Kind::Refused,
+                        .status = status,
+                        .excerpt = excerpt,
+                        .reason = u"The receiver responded with status %1."_s.arg(status),
+                        .retryAfterMs = parseRetryAfter(reply->rawHeader("Retry-After"), wallMicroseconds() / 1000)};
+    const QByteArray field = reply->rawHeader("Location");
+    const QUrl location = endpoint.resolved(QUrl::fromEncoded(field))
+                              .adjusted(QUrl::RemoveUserInfo | QUrl::RemoveQuery | QUrl::RemoveFragment);
+    if (status / 100 != 3 || field.isEmpty() || !location.isValid())
+        return result;
+    const auto describe = [status](const QUrl &url) {
+        return u"The receiver responded with status %1, a redirect to %2 (its Location). Redirects are not followed, "
+               "so register the final address."_s.arg(QString::number(status),
+                                                      url.toString(QUrl::FullyEncoded).left(maxLocationSize));
+    };
+    result.loggedReason = describe(location.adjusted(QUrl::RemovePath));
+    result.reason = chat ? result.loggedReason : describe(location);
+    return result;
+}
+
+/// Returns the beginning of the sentence about a timeout.
+QString HookExchange::whatIsLate() const
+{
+    if (!reply)
+        return u"The receiver did not respond to earlier notifications"_s;
+    if (!tunnel->progress().pendingStep.isEmpty())
+        return tunnel->progress().pendingStep;
+    return isInHandshake ? u"The receiver did not finish the TLS handshake"_s : u"The receiver did not respond"_s;
+}
+
+QString HookExchange::describeTlsFailure() const
+{
+    if (!certificateError.isEmpty())
+        return u"The receiver's certificate is not trusted: %1"_s.arg(certificateError);
+    const QString cause = reply->error() == QNetworkReply::SslHandshakeFailedError
+        ? reply->errorString().section(u':', -1).trimmed() // The words of OpenSSL
+        : u"the connection was closed"_s;
+    return u"The TLS handshake with the receiver failed: %1. Check that it speaks https at this port."_s.arg(cause);
 }
 
 HookResponse HookExchange::responseOfChat() const
@@ -186,6 +229,7 @@ void HookSender::send(const HookRequest &request, Answered answered)
         Private::answer(exchange, {.kind = HookResponse::Kind::Forbidden, .reason = reason});
         return;
     }
+    exchange->endpoint = QUrl::fromEncoded(request.endpoint);
     exchange->request = *target;
     prepareNotification(exchange->request, request, key);
     if (request.chat == ChatService::Discord)
@@ -228,9 +272,8 @@ void HookSender::Private::start(HookExchange *exchange, bool mayReuse)
         reply, [reply] { reply->setReadBufferSize(1024); }, Qt::QueuedConnection);
     connect(reply, &QNetworkReply::readyRead, exchange, &HookExchange::readBody);
     connect(reply, &QNetworkReply::encrypted, exchange, [exchange] { exchange->isInHandshake = false; });
-    connect(reply, &QNetworkReply::sslErrors, exchange, [exchange](const QList<QSslError> &errors) {
-        exchange->tlsProblem = u"The receiver's certificate is not trusted: %1"_s.arg(errors.value(0).errorString());
-    });
+    connect(reply, &QNetworkReply::sslErrors, exchange,
+            [exchange](const QList<QSslError> &errors) { exchange->certificateError = errors.value(0).errorString(); });
     connect(reply, &QNetworkReply::metaDataChanged, exchange, [exchange] {
         static constexpr int maxBodyMs = 250; // The rest of the response after the status is not important.
         exchange->timer.start(std::min(maxBodyMs, exchange->timer.remainingTime()));

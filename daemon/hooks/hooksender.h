@@ -44,6 +44,7 @@ struct HookResponse {
     int status = 0; ///< HTTP status; 0: none arrived.
     QByteArray excerpt{}; ///< The first 512 bytes of the response's body, unchanged.
     QString reason{}; ///< A sentence that explains why it was not received; empty if it was.
+    QString loggedReason{}; ///< The same without the path of a URL, which may be a secret. Empty if `reason` has none.
     qint64 startedAtMs = 0; ///< Wall clock, since 1970.
     qint64 durationUs = 0; ///< Including the time to look up the host's name.
     qint64 retryAfterMs = 0; ///< The wait that the receiver asks for with Retry-After; 0: none.

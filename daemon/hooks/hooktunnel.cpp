@@ -43,6 +43,7 @@ void HookTunnel::attach(QTcpSocket *client)
     client->setParent(this);
     m_connectUntil.setRemainingTime(m_settings.connectTimeoutMs);
     m_timer.start(m_settings.connectTimeoutMs);
+    m_progress.pendingStep = u"The name %1 could not be looked up"_s.arg(m_host);
     if (m_host == "localhost"_L1 || m_host == "localhost."_L1) // Always loopback (RFC 6761, 6.3).
         connectToAllowed({QHostAddress(QHostAddress::LocalHost), QHostAddress(QHostAddress::LocalHostIPv6)});
     else if (const QHostAddress literal(m_host); !literal.isNull())
@@ -57,7 +58,8 @@ void HookTunnel::lookedUp(const QHostInfo &info)
     if (!m_timer.isActive()) // Too late.
         return;
     if (info.addresses().isEmpty())
-        connectNext(HookResponse::Kind::Unreachable, u"There is no host with the name %1."_s.arg(m_host));
+        connectNext(HookResponse::Kind::Unreachable,
+                    u"The name %1 could not be looked up: %2."_s.arg(m_host, info.errorString()));
     else
         connectToAllowed(info.addresses());
 }
@@ -88,22 +90,36 @@ void HookTunnel::connectNext(HookResponse::Kind kind, const QString &reason)
         return;
     }
     m_timer.start(static_cast<int>(m_connectUntil.remainingTime() / m_addresses.size()));
+    m_progress.pendingStep = u"The connection to %1, port %2, did not open"_s.arg(m_host, QString::number(m_port));
     m_receiver = new QTcpSocket(this);
     m_receiver->setProxy(QNetworkProxy::NoProxy);
     m_receiver->setReadBufferSize(maxResponseBytes);
     connect(m_receiver, &QTcpSocket::connected, this, &HookTunnel::connected);
     connect(m_receiver, &QTcpSocket::errorOccurred, this, [this](QAbstractSocket::SocketError error) {
-        const QString text = error == QAbstractSocket::ConnectionRefusedError ? u"Nothing listens at %1, port %2."_s
-            : error == QAbstractSocket::SocketResourceError || error == QAbstractSocket::UnsupportedSocketOperationError
-            ? u"The node cannot open a socket for %1, port %2. Check its limit on open files."_s
-            : u"There is no route to %1, port %2."_s;
-        connectNext(HookResponse::Kind::Unreachable, text.arg(m_host, QString::number(m_port)));
+        connectNext(HookResponse::Kind::Unreachable, describeFailure(error));
     });
     m_receiver->connectToHost(m_addresses.takeFirst(), m_port);
 }
 
+QString HookTunnel::describeFailure(QAbstractSocket::SocketError error) const
+{
+    const QString place = u"%1, port %2"_s.arg(m_host, QString::number(m_port));
+    switch (error) {
+    case QAbstractSocket::ConnectionRefusedError:
+        return u"Nothing listens at %1: the connection was refused."_s.arg(place);
+    case QAbstractSocket::SocketResourceError:
+    case QAbstractSocket::UnsupportedSocketOperationError:
+        return u"The node cannot open a socket for %1. Check its limit on open files."_s.arg(place);
+    case QAbstractSocket::SocketAccessError:
+        return u"The node's system forbids connections to %1. Check its firewall."_s.arg(place);
+    default:
+        return u"There is no route to %1."_s.arg(place);
+    }
+}
+
 void HookTunnel::connected()
 {
+    m_progress.pendingStep.clear();
     m_isConnected = true;
     m_timer.stop();
     for (QTcpSocket *socket : {m_client, m_receiver}) {

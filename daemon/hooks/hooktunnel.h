@@ -30,6 +30,7 @@ public:
         bool isInInterim = false; ///< The next line belongs to an interim response.
         bool isInFinal = false; ///< The final response has begun.
         qint64 receivedBytes = 0;
+        QString pendingStep{}; ///< While it connects: what has not happened, as the beginning of a sentence.
         HookResponse failure{}; ///< The result if Qt finds no status in the response.
     };
     /// settings: outlives it. target: a result of parseTarget().
@@ -51,6 +52,7 @@ private:
     Q_SLOT void lookedUp(const QHostInfo &info);
     void connectToAllowed(const QList<QHostAddress> &addresses);
     void connectNext(HookResponse::Kind kind, const QString &reason);
+    [[nodiscard]] QString describeFailure(QAbstractSocket::SocketError error) const;
     void connected();
     void relay();
     void skipInterimResponses();
