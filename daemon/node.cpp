@@ -418,6 +418,7 @@ struct BackgroundParts {
                  .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
                             .timeoutMs = options.hookTimeoutMs,
                             .policy = hookPolicy,
+                            .proxy = options.hookProxy,
                             .maxConnections = affordableHookConnections(options, port.budget.limits.maxConnections)}})
         , rollouts(data.store, *data.writer, cluster.gossip, cluster.history, hosts.liveness, options.prometheus, check)
         , recovery(data.store, *data.writer, data.clock, [&cluster] { return cluster.gossip.view()->hasData; })

@@ -298,6 +298,9 @@ Result<Options, QString> read(const Source &source)
         return *fault;
     if (options.backupDir.isEmpty() && (source.contains("backup-every"_L1) || source.contains("backup-keep"_L1)))
         options.warnings << u"This node makes no backups: --backup-every and --backup-keep need --backup-dir."_s;
+    if (options.hookProxy.url.isEmpty() != options.hookProxy.names.isEmpty())
+        return u"--hook-proxy and --hook-proxy-for must be given together: the proxy is used only for the receivers "
+               "that --hook-proxy-for names."_s;
     if (options.tlsCertificate.isEmpty() != options.tlsKey.isEmpty())
         return u"--tls-cert and --tls-key must be given together."_s;
     if (!options.tlsCertificate.isEmpty() && options.clusterKeyFile.isEmpty())

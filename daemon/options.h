@@ -5,6 +5,7 @@
 
 #include "endpoint.h"
 #include "gossip/gossipnode.h"
+#include "hooks/hookproxy.h"
 #include "http/httplimits.h"
 #include "logging.h"
 #include "network.h"
@@ -73,6 +74,7 @@ struct Options {
     int hookConnectTimeoutMs = 3000; ///< Part of it for looking up the name and connecting. The same range.
     QList<Network> hookAllow; ///< EndpointPolicy.
     QList<Network> hookDeny;
+    HookProxy hookProxy;
 
     QString tlsCertificate; ///< Files in PEM format. Either both or none.
     QString tlsKey;

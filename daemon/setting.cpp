@@ -310,16 +310,29 @@ Setting::Value prometheusUrl()
             .isSecret = true};
 }
 
-Setting::Value prometheusProxy()
+/// store: puts the URL into the Options.
+Setting::Value httpProxy(void (*store)(Options &options, const QByteArray &url))
 {
-    const auto read = [](Options &options, const QString &text) {
-        options.prometheus.proxyUrl = text.toUtf8();
+    const auto read = [store](Options &options, const QString &text) {
+        store(options, text.toUtf8());
         const QUrl url = QUrl::fromEncoded(text.toUtf8(), QUrl::StrictMode);
         return url.isValid() && isBaseUrl(url.toEncoded(QUrl::RemoveUserInfo)) && url.scheme() == "http"_L1
             && url.path().size() <= 1;
     };
-    return {
-        .allowed = u"an http URL without a path, such as http://proxy.example:3128"_s, .read = read, .isSecret = true};
+    return {.allowed = u"an http URL without a path, such as http://proxy.example:3128; write special characters of a "
+                       "password like %2F"_s,
+            .read = read,
+            .isSecret = true};
+}
+
+Setting::Value proxiedName()
+{
+    return {u"the whole name of a receiver, without a port or wildcards, such as hooks.slack.com"_s,
+            [](Options &options, const QString &text) {
+                const QString name = HookProxy::normalizeName(text);
+                options.hookProxy.names << name;
+                return !name.isEmpty();
+            }};
 }
 
 /// The format that browsers send: in lower case, with a port only if it is not the default of the scheme.
@@ -526,6 +539,15 @@ const std::vector<Setting> &settings()
         {"Web-hooks"_L1, "hook-deny"_L1, "NETWORK"_L1,
          u"Never deliver to receivers in this network. May be given several times."_s, network(&Options::hookDeny),
          Repeatable},
+        {"Web-hooks"_L1, "hook-proxy"_L1, "URL"_L1,
+         u"Reach the receivers of --hook-proxy-for through this HTTP proxy. The URL may have USER:PASSWORD@ before the "
+         "host."_s,
+         httpProxy([](Options &options, const QByteArray &url) { options.hookProxy.url = QUrl::fromEncoded(url); })},
+        {"Web-hooks"_L1, "hook-proxy-for"_L1, "NAME"_L1,
+         u"Use that proxy for https receivers with exactly this host name, whatever their address. May be given "
+         u"several "
+         "times."_s,
+         proxiedName(), Repeatable},
 
         {"Clients"_L1, "tls-cert"_L1, "FILE"_L1,
          u"Serve HTTPS with this certificate and its chain, in PEM format. Needs --tls-key and --cluster-key-file."_s,
@@ -556,7 +578,7 @@ const std::vector<Setting> &settings()
          filePath(&PrometheusServer::caFile)},
         {"Rollouts"_L1, "prometheus-proxy"_L1, "URL"_L1,
          u"Reach Prometheus through this HTTP proxy. The URL may have USER:PASSWORD@ before the host."_s,
-         prometheusProxy()},
+         httpProxy([](Options &options, const QByteArray &url) { options.prometheus.proxyUrl = url; })},
 
         {"Discovery"_L1, "dns-port"_L1, "PORT"_L1,
          u"Answer DNS queries about services on this port, over UDP and TCP; 0 turns DNS off. DNS needs no token: "

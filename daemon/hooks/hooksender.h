@@ -4,6 +4,7 @@
 #pragma once
 
 #include "hooks/endpointpolicy.h"
+#include "hooks/hookproxy.h"
 #include "resource/chataddress.h"
 
 #include <QByteArray>
@@ -76,6 +77,7 @@ public:
         int connectTimeoutMs = 3000; ///< To look up the name and to connect, without the time in the queue.
         int timeoutMs = 3000; ///< For the whole exchange.
         EndpointPolicy policy{};
+        HookProxy proxy{};
         int maxConnections = 768; ///< To all receivers. The caller keeps maxInFlight().
 
         [[nodiscard]] int chatTimeoutMs() const { return std::min(5 * timeoutMs, 60'000); }

@@ -19,6 +19,7 @@ HookTunnel::HookTunnel(const HookSender::Settings &settings, const QNetworkReque
     , m_host(target.peerVerifyName())
     , m_isTls(target.url().scheme() == "https"_L1)
     , m_port(static_cast<quint16>(target.url().port(m_isTls ? 443 : 80)))
+    , m_usesProxy(m_isTls && settings.proxy.isFor(m_host))
 {
     m_timer.setTimerType(Qt::PreciseTimer);
     m_timer.callOnTimeout(this, [this] { connectNext(HookResponse::Kind::TimedOut, {}); });
@@ -43,6 +44,12 @@ void HookTunnel::attach(QTcpSocket *client)
     client->setParent(this);
     m_connectUntil.setRemainingTime(m_settings.connectTimeoutMs);
     m_timer.start(m_settings.connectTimeoutMs);
+    if (m_usesProxy) {
+        m_progress.pendingStep = u"%1 did not open a connection to %2,"_s.arg(m_settings.proxy.describe(), place());
+        createSocket(m_settings.proxy.toNetworkProxy());
+        m_receiver->connectToHost(m_host, m_port);
+        return;
+    }
     m_progress.pendingStep = u"The name %1 could not be looked up"_s.arg(m_host);
     if (m_host == "localhost"_L1 || m_host == "localhost."_L1) // Always loopback (RFC 6761, 6.3).
         connectToAllowed({QHostAddress(QHostAddress::LocalHost), QHostAddress(QHostAddress::LocalHostIPv6)});
@@ -90,30 +97,41 @@ void HookTunnel::connectNext(HookResponse::Kind kind, const QString &reason)
         return;
     }
     m_timer.start(static_cast<int>(m_connectUntil.remainingTime() / m_addresses.size()));
-    m_progress.pendingStep = u"The connection to %1, port %2, did not open"_s.arg(m_host, QString::number(m_port));
+    m_progress.pendingStep = u"The connection to %1, did not open"_s.arg(place());
+    createSocket(QNetworkProxy::NoProxy);
+    m_receiver->connectToHost(m_addresses.takeFirst(), m_port);
+}
+
+void HookTunnel::createSocket(const QNetworkProxy &proxy)
+{
     m_receiver = new QTcpSocket(this);
-    m_receiver->setProxy(QNetworkProxy::NoProxy);
+    m_receiver->setProxy(proxy);
     m_receiver->setReadBufferSize(maxResponseBytes);
     connect(m_receiver, &QTcpSocket::connected, this, &HookTunnel::connected);
     connect(m_receiver, &QTcpSocket::errorOccurred, this, [this](QAbstractSocket::SocketError error) {
         connectNext(HookResponse::Kind::Unreachable, describeFailure(error));
     });
-    m_receiver->connectToHost(m_addresses.takeFirst(), m_port);
+}
+
+QString HookTunnel::place() const
+{
+    return u"%1, port %2"_s.arg(m_host, QString::number(m_port));
 }
 
 QString HookTunnel::describeFailure(QAbstractSocket::SocketError error) const
 {
-    const QString place = u"%1, port %2"_s.arg(m_host, QString::number(m_port));
+    if (m_usesProxy)
+        return m_settings.proxy.describeFailure(error, place());
     switch (error) {
     case QAbstractSocket::ConnectionRefusedError:
-        return u"Nothing listens at %1: the connection was refused."_s.arg(place);
+        return u"Nothing listens at %1: the connection was refused."_s.arg(place());
     case QAbstractSocket::SocketResourceError:
     case QAbstractSocket::UnsupportedSocketOperationError:
-        return u"The node cannot open a socket for %1. Check its limit on open files."_s.arg(place);
+        return u"The node cannot open a socket for %1. Check its limit on open files."_s.arg(place());
     case QAbstractSocket::SocketAccessError:
-        return u"The node's system forbids connections to %1. Check its firewall."_s.arg(place);
+        return u"The node's system forbids connections to %1. Check its firewall."_s.arg(place());
     default:
-        return u"There is no route to %1."_s.arg(place);
+        return u"There is no route to %1."_s.arg(place());
     }
 }
 

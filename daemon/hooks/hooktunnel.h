@@ -15,7 +15,8 @@ namespace nesoi
 
 /// One connection through the SocksGuard to one receiver, for one request at a time. It looks up the name, connects to
 /// an address that the policy allows, and passes bytes in both directions. Each request may receive maxResponseBytes.
-/// The sender tells when a request ends, so the limit also holds if the bytes are encrypted.
+/// The sender tells when a request ends, so the limit also holds if the bytes are encrypted. For the receivers of the
+/// HookProxy, it leaves the look-up and the connection to that proxy.
 ///
 /// Threads: one, with Qt's event loop.
 class HookTunnel : public QObject
@@ -52,6 +53,8 @@ private:
     Q_SLOT void lookedUp(const QHostInfo &info);
     void connectToAllowed(const QList<QHostAddress> &addresses);
     void connectNext(HookResponse::Kind kind, const QString &reason);
+    void createSocket(const QNetworkProxy &proxy);
+    [[nodiscard]] QString place() const;
     [[nodiscard]] QString describeFailure(QAbstractSocket::SocketError error) const;
     void connected();
     void relay();
@@ -62,6 +65,7 @@ private:
     const QString m_host;
     const bool m_isTls;
     const quint16 m_port;
+    const bool m_usesProxy;
     Progress m_progress;
     QTcpSocket *m_client = nullptr; ///< Qt's connection to the guard.
     QTcpSocket *m_receiver = nullptr;
