@@ -13,6 +13,7 @@
 #include "net/refusal.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -27,6 +28,7 @@ struct HookOptions {
     std::string name;
     std::string url;
     std::string secretFile;
+    std::string authorizationFile;
     bool reportsHeartbeats = false;
     bool showsSecrets = false;
 
@@ -89,11 +91,13 @@ Result<std::string, Error> readHookLine(const std::string &file)
 
 std::optional<Error> checkHookAdd(const CommonOptions &common, HookOptions &options)
 {
-    if (options.url == "-" && options.secretFile == "-")
-        return Error{"Only one of URL and --secret-file can come from the standard input."};
+    if (int(options.url == "-") + int(options.secretFile == "-") + int(options.authorizationFile == "-") > 1)
+        return Error{"Only one of URL, --secret-file and --authorization-file can come from the standard input."};
     std::optional<Error> problem = checkHookPath(options);
     if (!problem)
         problem = checkInput(common, options.url, "URL");
+    if (!problem)
+        problem = checkInput(common, options.authorizationFile, "--authorization-file");
     return problem ? problem : checkInput(common, options.secretFile, "--secret-file");
 }
 
@@ -111,28 +115,58 @@ ConfigValue withMaskedEndpoint(ConfigValue hook)
     return hook;
 }
 
-int addHook(CommonOptions &common, const HookOptions &options)
+/// Returns the document of a new web-hook, or why one of its files cannot be read.
+Result<ConfigValue, Error> readNewHook(const HookOptions &options)
 {
-    const Result<std::string, Error> url = options.url == "-" ? readHookLine("-") : options.url;
-    if (!url)
-        return logError(url.error().text, WrongUsage);
-    JsonMembers hook{{"name", jsonString(options.name)}, {"endpoint", jsonString(*url)}};
-    if (!options.secretFile.empty()) {
-        const Result<std::string, Error> secret = readHookLine(options.secretFile);
-        if (!secret)
-            return logError(secret.error().text, WrongUsage);
-        hook["secret"] = jsonString(*secret);
+    JsonMembers hook{{"name", jsonString(options.name)}, {"endpoint", jsonString(options.url)}};
+    const std::map<std::string, std::string> files{{"endpoint", options.url == "-" ? "-" : ""},
+                                                   {"nesoi_authorization", options.authorizationFile},
+                                                   {"secret", options.secretFile}};
+    for (const auto &[key, file] : files) {
+        if (file.empty())
+            continue;
+        const Result<std::string, Error> line = readHookLine(file);
+        if (!line)
+            return line.error();
+        hook[key] = jsonString(*line);
     }
     if (options.reportsHeartbeats)
         hook["refreshes"] = jsonBoolean(true);
+    return jsonObject(hook);
+}
 
-    HttpRequest request
-        = commandRequest("PUT", withCopies(options.path(), common.nodes), printCompact(jsonObject(hook)));
+/// Compat(0.5.0): These nodes would store `nesoi_authorization` as an ordinary attribute, and show it. Returns the exit
+/// code if one of them is in the cluster.
+std::optional<int> refuseOldNodes(CommonOptions &common)
+{
+    constexpr int authorizationLevel = 5;
+    Requester requester(common);
+    const std::optional<ConfigValue> cluster = requester.readJson("/cluster");
+    if (!cluster)
+        return requester.exitCode();
+    const auto isOld = [](const ConfigValue &node) {
+        const bool counts = node.at("state").text != "left" && !node.at("version").text.empty();
+        return counts && countMember(node, "level") < authorizationLevel;
+    };
+    if (std::ranges::none_of(cluster->at("members").children, isOld))
+        return std::nullopt;
+    return logError("--authorization-file needs a newer nesoid on all nodes. To see their releases: nesoi members");
+}
+
+int addHook(CommonOptions &common, const HookOptions &options)
+{
+    const Result<ConfigValue, Error> hook = readNewHook(options);
+    if (!hook)
+        return logError(hook.error().text, WrongUsage);
+    if (const std::optional<int> code = options.authorizationFile.empty() ? std::nullopt : refuseOldNodes(common))
+        return *code;
+    const std::string &url = hook->at("endpoint").text;
+    HttpRequest request = commandRequest("PUT", withCopies(options.path(), common.nodes), printCompact(*hook));
     // Nodes show only the beginning of the URL of a chat, whose scheme has a plus sign.
-    const std::size_t host = url->find("://");
-    const std::size_t shown = url->find('+') < host ? url->find('/', host + 3) : std::string::npos;
+    const std::size_t host = url.find("://");
+    const std::size_t shown = url.find('+') < host ? url.find('/', host + 3) : std::string::npos;
     const auto hasEndpoint
-        = [&](const ConfigValue &one) { return one.at("endpoint").text.substr(0, shown) == url->substr(0, shown); };
+        = [&](const ConfigValue &one) { return one.at("endpoint").text.substr(0, shown) == url.substr(0, shown); };
     EventLoop loop;
     const WriteOutcome response = WriteSender(loop, common.nodes).create(std::move(request), hasEndpoint);
     const std::string arguments = options.owner + ' ' + options.name;
@@ -302,6 +336,11 @@ Command makeHookAddCommand(CommonOptions &common)
         {.synopsis = "--secret-file FILE",
          .target = &options->secretFile,
          .help = "Signs notifications with the secret in this file",
+         .completion = {Completion::Kind::Files},
+         .refusesEmptyValue = true},
+        {.synopsis = "--authorization-file FILE",
+         .target = &options->authorizationFile,
+         .help = "Sends the Authorization header with the value in\nthis file, such as: Bearer TOKEN",
          .completion = {Completion::Kind::Files},
          .refusesEmptyValue = true},
         {"--refreshes", &options->reportsHeartbeats, "Also notifies it of the heartbeats of hosts"},

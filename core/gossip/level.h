@@ -24,6 +24,7 @@ namespace nesoi
 ///  4. Knows the states of instances in health reports, and declared voters.
 ///  5. Counts only the `services` of a policy in rollouts and reverts. Orders turns by TurnOrder::LongestWait.
 ///     Passes on the calls of other members (Detours). Checks folders.
+///     Knows web-hooks for prefixes, and their `nesoi_authorization`.
 constexpr int currentLevel = 5;
 constexpr int keepAliveLevel = 2;
 constexpr int identityLevel = 2;
@@ -34,6 +35,7 @@ constexpr int votersLevel = 4;
 constexpr int turnOrderLevel = 5;
 constexpr int detourLevel = 5;
 constexpr int folderLevel = 5;
+constexpr int hookAuthorizationLevel = 5;
 
 /// How much of the cluster's data a node has.
 enum class DataState : quint8 {

@@ -45,7 +45,8 @@ ChangeSummary summaryOfExpiry(const Record &host)
 
 bool isSentElsewhere(const HookRegistration &before, const HookRegistration &after)
 {
-    return before.endpoint != after.endpoint || before.secret != after.secret;
+    return before.endpoint != after.endpoint || before.secret != after.secret
+        || before.authorization != after.authorization;
 }
 
 ChatPace paceOf(const ParsedHook &hook)

@@ -8,7 +8,7 @@
 #include "resource/hookendpoint.h"
 #include "resource/hookregistration.h"
 
-#include <QString>
+#include <QUrl>
 
 #include <algorithm>
 #include <charconv>
@@ -142,6 +142,48 @@ std::optional<Problem> hideChatUrl(CanonicalObject &object, ChatAddress address,
     return std::nullopt;
 }
 
+/// The message does not repeat the input.
+Problem badAuthorization(QByteArrayView what)
+{
+    return {400, "bad-secret", "`nesoi_authorization` must be " + what.toByteArray() + '.', "/nesoi_authorization"};
+}
+
+bool isAuthorizationValue(const QByteArray &text)
+{
+    constexpr qsizetype maxBytes = 8192;
+    const auto isPrintable = [](char c) { return c >= ' ' && c < '\x7F'; };
+    return !text.isEmpty() && text.size() <= maxBytes && text == text.trimmed()
+        && std::ranges::all_of(text, isPrintable);
+}
+
+/// Moves a client's `nesoi_authorization` into `secret`. Call it when `endpoint` and `secret` are those to store.
+std::optional<Problem> hideAuthorization(CanonicalObject &object, const std::optional<HookAuthorization> &current)
+{
+    const JsonMember *given = object.find(authorizationMember);
+    if (!given || given->text == "false") {
+        object.remove(authorizationMember);
+        return std::nullopt;
+    }
+    const bool isKept = given->text == "true";
+    if (!isKept && !isAuthorizationValue(given->string))
+        return badAuthorization("one line of at most 8192 ASCII characters, such as \"Bearer TOKEN\"; true keeps the "
+                                "current value, and false means none");
+    const HookRegistration hook = parseHook(object.print());
+    if (!QUrl::fromEncoded(hook.url()).userInfo().isEmpty())
+        return badAuthorization("left out, because the user and password of `endpoint` are sent in the same header");
+    if (isKept && !current)
+        return std::nullopt;
+    const HookAuthorization authorization{hook.url(), isKept ? current->valueFor(hook.url()) : given->string};
+    if (authorization.value.isEmpty())
+        return badAuthorization(current && current->value.isEmpty()
+                                    ? "a string, because the web-hook has no value yet that true could keep"
+                                    : "given again as a string, because the endpoint changes");
+    const QByteArray packed = authorization.packWith(hook.secret);
+    object.set({"secret", Type::String, jsonString(packed), packed});
+    object.set({authorizationMember.toByteArray(), Type::Boolean, "true"});
+    return std::nullopt;
+}
+
 std::optional<Problem> checkHook(const CanonicalObject &object)
 {
     const JsonMember *refreshes = object.find("refreshes");
@@ -232,6 +274,8 @@ Result<Document, Problem> parseHookDocument(const ResourcePath &path, QByteArray
     const auto chat = ChatAddress::parse(object->find("endpoint")->string);
     if (auto problem
         = chat ? hideChatUrl(*object, *chat, context.currentSecret) : resolveSecret(*object, context.currentSecret))
+        return *std::move(problem);
+    if (auto problem = hideAuthorization(*object, context.currentAuthorization))
         return *std::move(problem);
     for (const QByteArrayView member : path.traits().addedMembers)
         object->remove(member);

@@ -5,6 +5,7 @@
 
 #include "common/api/rollouts/rolloutstate.h"
 #include "resource/canonicaljson.h"
+#include "resource/hookregistration.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"
 #include "result.h"
@@ -65,6 +66,8 @@ struct DocumentContext {
     quint64 seen = 0; ///< HookRegistration::seen.
     std::function<quint64()> seenByChat{}; ///< Computes the same for a chat web-hook. If it is null, that is 0.
     QByteArray newSecret{}; ///< For a token, in case that it does not exist yet. Without one, a token is refused.
+    /// Of the hook that is replaced; empty if it has none. Nothing: the caller is no node, and cannot know it.
+    std::optional<HookAuthorization> currentAuthorization{};
 };
 
 /// Parses the body of a PUT to a record of any kind. Its `name` must equal the path's name.
@@ -75,6 +78,7 @@ struct DocumentContext {
 KindTraits::Parse parseHostDocument;
 /// Checks `endpoint`, an absolute http or https URI with a host; if present `refreshes`, true or false, and `secret`: a
 /// text that signingKey() accepts, true (keeps the current secret) or false (no secret). See also ChatAddress.
+/// `nesoi_authorization` is a text, true (keeps the current one if the endpoint stays the same) or false.
 KindTraits::Parse parseHookDocument;
 /// Checks `reason`, if present a string, and sets `host`. An empty body counts as an empty object.
 KindTraits::Parse parseMaintenanceDocument;

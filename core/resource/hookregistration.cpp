@@ -17,6 +17,8 @@ namespace
 
 constexpr int deepest = 1000; ///< Stored texts were accepted with this depth at most (--max-depth).
 
+constexpr QByteArrayView packedSecretPrefix("whsec_?"); ///< No base64, so no signing key.
+
 /// Returns the value of a string member in a canonical text, or an empty one if there is none. Web-hooks are parsed at
 /// every change of their subject, so this avoids parsing all of the text.
 QByteArray stringOf(QByteArrayView text, QByteArrayView key)
@@ -30,14 +32,32 @@ QByteArray stringOf(QByteArrayView text, QByteArrayView key)
     return object ? object->find("value")->string : QByteArray();
 }
 
+/// Splits a stored secret into the authorization, which may be empty, and the web-hook's own secret.
+std::pair<HookAuthorization, QByteArray> unpackSecret(const QByteArray &stored)
+{
+    if (!stored.startsWith(packedSecretPrefix))
+        return {{}, stored};
+    const QByteArrayList parts = stored.sliced(packedSecretPrefix.size()).split(':');
+    const auto part = [&parts](qsizetype index) { return QByteArray::fromBase64(parts.value(index)); };
+    return {{.url = part(0), .value = part(1)}, part(2)};
+}
+
 } // namespace
+
+QByteArray HookAuthorization::packWith(const QByteArray &secret) const
+{
+    return packedSecretPrefix.toByteArray() + url.toBase64() + ':' + value.toBase64() + ':' + secret.toBase64();
+}
 
 HookRegistration parseHook(QByteArrayView text)
 {
+    auto [authorization, secret] = unpackSecret(stringOf(text, "secret"));
     HookRegistration hook{.endpoint = stringOf(text, "endpoint"),
-                          .secret = stringOf(text, "secret"),
+                          .secret = std::move(secret),
                           .refreshes = topLevelMember(text, "refreshes") == "true",
                           .seen = stringOf(text, "_seen").toULongLong(nullptr, 16)};
+    if (topLevelMember(text, authorizationMember) == "true")
+        hook.authorization = std::move(authorization);
     hook.chat = ChatAddress::parse(hook.endpoint);
     if (hook.chat)
         hook.endpoint = std::exchange(hook.chat->url, hook.chat->urlIn(hook.secret));
@@ -51,7 +71,10 @@ QByteArray shownHook(QByteArrayView text)
     auto object = parseCanonicalObject(text, deepest);
     if (!object)
         return "{}\n"; // No node stores such a text. Nothing of it may be shown.
-    if (object->find("secret"))
+    if (const JsonMember *secret = object->find("secret");
+        secret && secret->string.startsWith(packedSecretPrefix) && unpackSecret(secret->string).second.isEmpty())
+        object->remove("secret");
+    else if (secret)
         object->set({"secret", JsonMember::Type::Boolean, "true"});
     object->remove("_seen");
     return object->print();

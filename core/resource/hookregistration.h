@@ -13,13 +13,33 @@
 namespace nesoi
 {
 
-/// The stored text of a web-hook, parsed. Clients never see the secret and `_seen`.
+inline constexpr QByteArrayView authorizationMember("nesoi_authorization");
+
+/// The value of a web-hook's Authorization header. It is only ever sent to the URL for which it was given.
+///
+/// Compat(0.5.0): The stored text has `"nesoi_authorization": true`, and the value is packed into `secret`. So an old
+/// node that joins later hides it, too. It cannot sign with such a secret, so it sends nothing.
+struct HookAuthorization {
+    QByteArray url{};
+    QByteArray value{};
+
+    /// Returns the value if it was given for this URL, and otherwise an empty text.
+    [[nodiscard]] QByteArray valueFor(const QByteArray &target) const { return target == url ? value : QByteArray(); }
+    /// Returns the `secret` to store for this and the web-hook's own secret, which may be empty.
+    [[nodiscard]] QByteArray packWith(const QByteArray &secret) const;
+    bool operator==(const HookAuthorization &) const = default;
+};
+
+/// The stored text of a web-hook, parsed. Clients never see the secret, the authorization and `_seen`.
 struct HookRegistration {
     QByteArray endpoint; ///< With `chat`, only the origin.
     QByteArray secret{}; ///< Empty: none.
     bool refreshes = false; ///< It is also notified when a host is merely refreshed.
     quint64 seen = 0; ///< subjectState() when the hook was registered; with `chat`, chatState().
     std::optional<ChatAddress> chat{}; ///< Its URL is empty if the web-hook has lost it, as in an export.
+    std::optional<HookAuthorization> authorization{}; ///< An old node may have lost it, or changed the endpoint.
+
+    [[nodiscard]] const QByteArray &url() const { return chat ? chat->url : endpoint; } ///< Where notifications go.
 };
 
 /// Parses the stored text of a Hook.

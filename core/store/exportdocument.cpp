@@ -130,17 +130,23 @@ QByteArray writableText(const Store &store, const ResourcePath &path, const QByt
     if (path.kind() != ResourceKind::Hook)
         return text;
     auto object = parseCanonicalObject(text, maxStoredDepth);
-    const JsonMember *secret = object ? object->find("secret") : nullptr;
-    if (!secret || secret->text != "true")
+    if (!object)
         return text;
-    const RecordPointer current = store.find(path);
-    const QByteArray stored = current ? parseHook(current->body()).secret : QByteArray();
+    const RecordPointer record = store.find(path);
+    const HookRegistration current = record ? parseHook(record->body()) : HookRegistration();
     const JsonMember *endpoint = object->find("endpoint");
-    const auto chat = endpoint ? ChatAddress::parse(endpoint->string) : std::nullopt;
-    if (chat ? !chat->isOriginOnly() || !chat->urlIn(stored).isEmpty() : !stored.isEmpty() && !isChatSecret(stored))
-        return text;
-    object->remove("secret");
-    return object->print();
+    QByteArray url = endpoint ? endpoint->string : QByteArray();
+    const auto chat = ChatAddress::parse(url);
+    if (chat)
+        url = chat->isOriginOnly() ? chat->urlIn(current.secret) : chat->url;
+    const auto removeUnless = [&object](bool canBeKept, QByteArrayView key) {
+        if (const JsonMember *member = object->find(key); !canBeKept && member && member->text == "true")
+            object->remove(key);
+    };
+    const size_t count = object->members.size();
+    removeUnless(chat ? !url.isEmpty() : !current.secret.isEmpty() && !isChatSecret(current.secret), "secret");
+    removeUnless(current.authorization && !current.authorization->valueFor(url).isEmpty(), authorizationMember);
+    return object->members.size() == count ? text : object->print();
 }
 
 } // namespace nesoi

@@ -93,7 +93,8 @@ private:
 [[nodiscard]] QByteArray withoutUpdatedAt(const QByteArray &text);
 
 /// Returns a text that clients have seen in a form that a PUT accepts. `"secret": true` keeps the current secret of a
-/// web-hook, so it is left out if there is none, for example because the web-hook was deleted.
+/// web-hook, so it is left out if there is none, for example because the web-hook was deleted. The same holds
+/// for `nesoi_authorization`, also if the endpoint differs.
 [[nodiscard]] QByteArray writableText(const Store &store, const ResourcePath &path, const QByteArray &text);
 
 } // namespace nesoi

@@ -40,9 +40,23 @@ void prepareNotification(QNetworkRequest &network, const HookRequest &request, c
     network.setRawHeader("webhook-timestamp", timestamp);
     if (key)
         network.setRawHeader("webhook-signature", webhookSignature(*key, request.id, timestamp, request.body));
+    if (request.authorization)
+        network.setRawHeader("Authorization", *request.authorization);
     network.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
     network.setAttribute(QNetworkRequest::AuthenticationReuseAttribute, QNetworkRequest::Manual);
     network.setAttribute(QNetworkRequest::ConnectionCacheExpiryTimeoutSecondsAttribute, 30);
+}
+
+/// Returns why nothing is sent for a request.
+QString describeUnusable(const HookRequest &request, bool hasTarget)
+{
+    if (request.endpoint.isEmpty())
+        return u"The web-hook lacks the address of its chat: register it again with the full address."_s;
+    if (!hasTarget)
+        return u"The endpoint is not an http or https URI with a host; nothing was sent."_s;
+    if (request.authorization == QByteArray())
+        return u"The web-hook has no Authorization value for this endpoint: give `nesoi_authorization` again."_s;
+    return u"The web-hook's secret cannot be used to sign; nothing was sent."_s;
 }
 
 /// Follows Discord's rules for clients. Without `wait`, it also confirms a message that it could not save.
@@ -86,7 +100,7 @@ struct OneTimeBody : QIODevice {
 /// A notification from send() until its result.
 struct HookExchange : QObject {
     using QObject::QObject;
-    void readBody() { excerpt += reply->readAll().left(HookResponse::maxExcerpt - excerpt.size()); }
+    void readBody();
     [[nodiscard]] HookResponse response() const;
     [[nodiscard]] HookResponse responseOfChat() const;
     [[nodiscard]] HookResponse refusal(int status) const;
@@ -98,6 +112,7 @@ struct HookExchange : QObject {
     QByteArray body;
     QByteArray receiver;
     std::optional<ChatService> chat;
+    QString credential; ///< The last word of HookRequest::authorization.
     HookSender::Answered answered;
     qint64 startedAtMs = wallMicroseconds() / 1000;
     QElapsedTimer elapsed;
@@ -109,6 +124,12 @@ struct HookExchange : QObject {
     bool isInHandshake = false; ///< The connection is new and its TLS handshake has not succeeded yet.
     QString certificateError;
 };
+
+/// Keeps the beginning of the body, unless it could repeat the Authorization value in some form.
+void HookExchange::readBody()
+{
+    excerpt += reply->readAll().left(credential.isEmpty() ? HookResponse::maxExcerpt - excerpt.size() : 0);
+}
 
 /// Returns the result when the reply has finished or the time is up. Qt's error texts are not used: they have the URL.
 HookResponse HookExchange::response() const
@@ -147,7 +168,9 @@ HookResponse HookExchange::refusal(int status) const
                                                       url.toString(QUrl::FullyEncoded).left(maxLocationSize));
     };
     result.loggedReason = describe(location.adjusted(QUrl::RemovePath));
-    result.reason = chat ? result.loggedReason : describe(location);
+    const QString path = location.path(QUrl::FullyDecoded);
+    const bool mayBeSecret = chat || (!credential.isEmpty() && path.contains(credential));
+    result.reason = mayBeSecret ? result.loggedReason : describe(location);
     return result;
 }
 
@@ -221,12 +244,9 @@ void HookSender::send(const HookRequest &request, Answered answered)
     exchange->elapsed.start();
     const auto key = signingKey(request.secret);
     const auto target = parseTarget(request.endpoint);
-    if (!target || (!request.secret.isEmpty() && !key)) {
-        const QString reason = target ? u"The web-hook's secret cannot be used to sign; nothing was sent."_s
-            : request.endpoint.isEmpty()
-            ? u"The web-hook lacks the address of its chat: register it again with the full address."_s
-            : u"The endpoint is not an http or https URI with a host; nothing was sent."_s;
-        Private::answer(exchange, {.kind = HookResponse::Kind::Forbidden, .reason = reason});
+    if (!target || (!request.secret.isEmpty() && !key) || request.authorization == QByteArray()) {
+        Private::answer(
+            exchange, {.kind = HookResponse::Kind::Forbidden, .reason = describeUnusable(request, target.has_value())});
         return;
     }
     exchange->endpoint = QUrl::fromEncoded(request.endpoint);
@@ -235,6 +255,7 @@ void HookSender::send(const HookRequest &request, Answered answered)
     if (request.chat == ChatService::Discord)
         prepareForDiscord(exchange->request);
     exchange->chat = request.chat;
+    exchange->credential = QString::fromLatin1(request.authorization.value_or(QByteArray())).section(u' ', -1);
     exchange->body = request.body;
     exchange->receiver = receiverOf(request.endpoint);
     exchange->timer.setTimerType(Qt::PreciseTimer);

@@ -28,6 +28,8 @@ struct HookRequest {
     QByteArray body;
     QByteArray secret{}; ///< The hook's, as it was registered; empty: not signed.
     std::optional<ChatService> chat{};
+    /// The value of the header. If it is empty, the web-hook has lost it, and nothing is sent.
+    std::optional<QByteArray> authorization{};
 };
 
 /// The result of one attempt to send a notification.
@@ -43,7 +45,7 @@ struct HookResponse {
     };
     Kind kind = Kind::Unreachable;
     int status = 0; ///< HTTP status; 0: none arrived.
-    QByteArray excerpt{}; ///< The first 512 bytes of the response's body, unchanged.
+    QByteArray excerpt{}; ///< The first 512 bytes of the response's body. None with an authorization.
     QString reason{}; ///< A sentence that explains why it was not received; empty if it was.
     QString loggedReason{}; ///< The same without the path of a URL, which may be a secret. Empty if `reason` has none.
     qint64 startedAtMs = 0; ///< Wall clock, since 1970.

@@ -379,12 +379,14 @@ void HookService::Private::attempt(const RecordPointer &hook, const Notification
                   attempts.forget(path);
               ended(result);
           };
-    sender->send({.endpoint = to.chat ? to.chat->url : to.endpoint,
-                  .id = notification.id,
-                  .body = notification.body,
-                  .secret = to.chat ? QByteArray() : to.secret,
-                  .chat = to.chat ? std::optional(to.chat->service) : std::nullopt},
-                 answered);
+    sender->send(
+        {.endpoint = to.url(),
+         .id = notification.id,
+         .body = notification.body,
+         .secret = to.chat ? QByteArray() : to.secret,
+         .chat = to.chat ? std::optional(to.chat->service) : std::nullopt,
+         .authorization = to.authorization ? std::optional(to.authorization->valueFor(to.url())) : std::nullopt},
+        answered);
 }
 
 // ---- Requests from other threads

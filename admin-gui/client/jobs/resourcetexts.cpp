@@ -7,6 +7,7 @@
 #include "common/values/secretreferences.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
+#include "resource/hookregistration.h"
 
 namespace nesoi
 {
@@ -59,11 +60,36 @@ QByteArray withPinsOf(const QByteArray &text, QByteArrayView other)
     return object->print();
 }
 
-bool hasHiddenSecret(QByteArrayView text)
+QByteArrayList hiddenSecretsOf(QByteArrayView text)
 {
     const auto object = parseCanonicalObject(text, maxStoredDepth);
-    const JsonMember *secret = object ? object->find("secret") : nullptr;
-    return secret && secret->text == "true";
+    QByteArrayList keys;
+    for (const QByteArrayView key : {QByteArrayView("secret"), authorizationMember}) {
+        if (const JsonMember *member = object ? object->find(key) : nullptr; member && member->text == "true")
+            keys.append(key.toByteArray());
+    }
+    return keys;
+}
+
+bool hasHiddenSecret(QByteArrayView text)
+{
+    return !hiddenSecretsOf(text).isEmpty();
+}
+
+QByteArray withoutLostSecrets(const QByteArray &text, QByteArrayView current)
+{
+    auto object = parseCanonicalObject(text, maxStoredDepth);
+    if (!object)
+        return text;
+    QByteArrayList kept = hiddenSecretsOf(current);
+    if (topLevelMember(text, "endpoint") != topLevelMember(current, "endpoint"))
+        kept.removeOne(authorizationMember.toByteArray());
+    const size_t count = object->members.size();
+    for (const QByteArray &key : hiddenSecretsOf(text)) {
+        if (!kept.contains(key))
+            object->remove(key);
+    }
+    return object->members.size() == count ? text : object->print();
 }
 
 QByteArray withoutIndent(QByteArrayView memberText)

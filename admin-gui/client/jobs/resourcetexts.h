@@ -6,6 +6,7 @@
 #include "resource/resourcepath.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 
 #include <optional>
 
@@ -25,9 +26,13 @@ namespace nesoi
 /// Returns the text of an application with the pins of another one, which may be null.
 [[nodiscard]] QByteArray withPinsOf(const QByteArray &text, QByteArrayView other);
 
-/// Returns whether the text contains `"secret": true`. The web-hook then has a secret that nodes never return, so it
-/// cannot be copied.
+/// Returns whether the text has a member such as `"secret": true`. The web-hook then has a secret that nodes never
+/// return, so it cannot be copied.
 [[nodiscard]] bool hasHiddenSecret(QByteArrayView text);
+/// Returns the keys of those secrets: `secret` and `nesoi_authorization`.
+[[nodiscard]] QByteArrayList hiddenSecretsOf(QByteArrayView text);
+/// Returns a web-hook without the hidden secrets that a node cannot take from its current text, and would refuse.
+[[nodiscard]] QByteArray withoutLostSecrets(const QByteArray &text, QByteArrayView current);
 
 /// Converts the text of a CollectionMember to the form that GET of the resource returns: removes two spaces per line.
 [[nodiscard]] QByteArray withoutIndent(QByteArrayView memberText);

@@ -489,10 +489,8 @@ void PlanStep::write(const QByteArray &text) const
         return;
     PlanItem &item = m_run->m_items[m_index];
     item.planned = text.isNull() ? text : storedText(path().kind(), text).value_or(text);
-    if (path().kind() == ResourceKind::Hook && hasHiddenSecret(item.planned) && !hasHiddenSecret(now().text)) {
-        auto members = parseCanonicalObject(item.planned, maxStoredDepth);
-        members->remove("secret"); // It means "keep the present one", so the node would refuse it.
-        item.planned = members->print();
+    if (path().kind() == ResourceKind::Hook && withoutLostSecrets(item.planned, now().text) != item.planned) {
+        item.planned = withoutLostSecrets(item.planned, now().text);
         warn(PlanRun::tr("The web-hook loses its secret, because nodes never show it. Enter it again afterwards."));
     }
     item.text = item.planned;

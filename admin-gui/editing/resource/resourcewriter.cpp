@@ -41,10 +41,12 @@ bool differsOnlyInHiddenSecret(const ResourcePath &path, const QByteArray &store
     if (path.kind() != ResourceKind::Hook || !hasHiddenSecret(stored))
         return false;
     QJsonObject hook = QJsonDocument::fromJson(sent).object();
-    if (!hook.value(u"secret").isString())
-        return false;
-    hook.insert(u"secret", true);
-    return hook == QJsonDocument::fromJson(stored).object();
+    const QJsonObject given = hook;
+    for (const QByteArray &key : hiddenSecretsOf(stored)) {
+        if (hook.value(QLatin1StringView(key)).isString())
+            hook.insert(QLatin1StringView(key), true);
+    }
+    return hook != given && hook == QJsonDocument::fromJson(stored).object();
 }
 
 } // namespace

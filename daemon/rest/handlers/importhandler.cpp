@@ -115,8 +115,8 @@ std::optional<Problem> Import::read(const Spool &file)
     if (!m_unsigned.isEmpty())
         m_pass.warn("unsigned-hooks",
                     "An export has no secrets, so notifications of " + m_unsigned.toText()
-                        + " are not signed, or for a chat service not sent. Set new secrets or addresses, or restore a "
-                          "backup.");
+                        + " are not signed, have no Authorization header, or for a chat service are not sent. Set new "
+                          "secrets or addresses, or restore a backup.");
     if (const QByteArray gaps = reader.member("gaps").text; !gaps.isEmpty() && gaps != "[]")
         m_pass.warn("incomplete-file", "The file is incomplete: its field `gaps` lists what is missing.");
     return std::nullopt;

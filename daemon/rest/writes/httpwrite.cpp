@@ -8,6 +8,7 @@
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "resource/application.h"
+#include "resource/hookregistration.h"
 #include "resource/schemaviolations.h"
 #include "rest/access/requestnote.h"
 #include "rest/dryrun.h"
@@ -77,6 +78,24 @@ std::optional<ApiWarning> warnOfSchema(const NodeContext &node, QByteArrayView s
     return skipped ? std::optional(ApiWarning::of("skipped-rules", *skipped)) : std::nullopt;
 }
 
+/// These warnings are advisory, because released nodes have accepted such web-hooks without any.
+ApiWarnings warnOfHook(const Store &store, const Document &hook)
+{
+    ApiWarnings warnings;
+    if (!topLevelMember(hook.text, "headers").isNull())
+        warnings.push_back(warningOf("hook-headers",
+                                     "`headers` is stored and shown, but never sent. To send an Authorization header, "
+                                     "use `nesoi_authorization`, or nesoi hook add --authorization-file."));
+    const RecordPointer current = hook.text.isEmpty() ? RecordPointer() : store.find(hook.path);
+    if (current && parseHook(current->body()).authorization && !parseHook(hook.text).authorization)
+        warnings.push_back(warningOf("hook-headers",
+                                     "The web-hook loses its Authorization header. If the receiver needs one, give "
+                                     "`nesoi_authorization` again."));
+    for (ApiWarning &warning : warnings)
+        warning.isAdvisory = true;
+    return warnings;
+}
+
 Response resultOf(const WriteOutcome &outcome)
 {
     if (outcome.problem)
@@ -134,6 +153,8 @@ ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArra
         const auto skipped = application ? warnOfSchema(call.node, document.text, application->body()) : std::nullopt;
         return skipped ? ApiWarnings{*skipped} : ApiWarnings();
     }
+    if (document.path.kind() == ResourceKind::Hook)
+        return warnOfHook(store, document);
     if (document.path.kind() != ResourceKind::Application)
         return {};
     const RecordPointer stored

@@ -8,6 +8,7 @@
 #include "instances/crashloop.h"
 #include "live/serviceindex.h"
 #include "resource/folderchecks.h"
+#include "resource/hookregistration.h"
 #include "resource/policy.h"
 #include "resource/statusrecords.h"
 #include "rest/writes/pinning.h"
@@ -133,6 +134,14 @@ std::optional<Problem> checkLevelOfPolicy(PendingWrite &write)
     });
     return checkLevel(write.node.gossip.view()->members, newest.level,
                       QByteArray("A policy with `" + newest.name + '`'));
+}
+
+std::optional<Problem> checkLevelOfHook(PendingWrite &write)
+{
+    if (!write.stores(ResourceKind::Hook) || !parseHook(write.request.document.text).authorization)
+        return std::nullopt;
+    return checkLevel(write.node.gossip.view()->members, hookAuthorizationLevel,
+                      "A web-hook with `nesoi_authorization`");
 }
 
 std::optional<Problem> checkApprovalsOfPolicy(PendingWrite &write)

@@ -20,6 +20,7 @@ namespace nesoi
 [[nodiscard]] std::optional<Problem> checkHostOfMaintenance(PendingWrite &write);
 [[nodiscard]] std::optional<Problem> checkFloorOfMaintenance(PendingWrite &write);
 [[nodiscard]] std::optional<Problem> checkLevelOfPolicy(PendingWrite &write);
+[[nodiscard]] std::optional<Problem> checkLevelOfHook(PendingWrite &write);
 [[nodiscard]] std::optional<Problem> checkApprovalsOfPolicy(PendingWrite &write);
 [[nodiscard]] std::optional<Problem> checkCoversOfPolicy(PendingWrite &write);
 [[nodiscard]] std::optional<Problem> checkFeaturesOfToken(PendingWrite &write);

@@ -26,10 +26,12 @@ namespace
 DocumentContext hookContext(const NodeContext &node, const ResourcePath &path)
 {
     const RecordPointer current = path.kind() == ResourceKind::Hook ? node.store.find(path) : RecordPointer();
-    return {.currentSecret = current ? parseHook(current->body()).secret : QByteArray(),
+    const HookRegistration replaced = current ? parseHook(current->body()) : HookRegistration();
+    return {.currentSecret = replaced.secret,
             .seen = subjectState(node.store, path.subject(), node.liveness.dead(path.subject())),
             .seenByChat
-            = [&node, path] { return chatState(node.store, path.subject(), node.liveness.dead(path.subject())); }};
+            = [&node, path] { return chatState(node.store, path.subject(), node.liveness.dead(path.subject())); },
+            .currentAuthorization = replaced.authorization.value_or(HookAuthorization())};
 }
 
 /// Returns a new secret for a token: 160 random bits.

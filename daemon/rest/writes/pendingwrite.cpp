@@ -159,6 +159,7 @@ constexpr auto writeChecks = [] {
         {Kind, checkLevelOfKind, all},
         {Kind, checkFolder, ~only(Leader)},
         {Kind, checkLevelOfPolicy, all},
+        {Kind, checkLevelOfHook, all},
         {Kind, checkStateOfInstance, all},
         {Pins, choosePins, ~only(Restore, Leader)},
         {Pins, checkKeptPins, only(Restore, Leader)},
@@ -211,7 +212,7 @@ std::optional<Problem> checkCandidate(const NodeContext &node, const Document &c
 bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayView right)
 {
     if (path.kind() == ResourceKind::Hook) // Compat(preview): Its web-hooks may lack `_seen`.
-        return shownHook(left) == shownHook(right) && parseHook(left).secret == parseHook(right).secret;
+        return shownHook(left) == shownHook(right) && topLevelMember(left, "secret") == topLevelMember(right, "secret");
     return textHashOf(path, left) == textHashOf(path, right);
 }
 

@@ -31,7 +31,8 @@ struct WarningKind {
                                            "text-reference",   "token-needed",    "too-few-approvers",
                                            "unconfirmed-key",  "unknown-token",   "unmatched-services",
                                            "unproven-reload",  "unsigned-hooks",  "untested-creation",
-                                           "untested-patches", "unused-policy",   "wider-token"});
+                                           "untested-patches", "unused-policy",   "wider-token",
+                                           "hook-headers"});
 
     /// Does not compile unless the name is in the table.
     consteval WarningKind(const char *text)
