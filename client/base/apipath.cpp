@@ -34,7 +34,7 @@ bool hasOwnHistory(std::string_view path)
 {
     return matchesPath(path,
                        {"/app/*", "/app/*/schema", "/srv/*/*", "/srv/*/*/maintenance", "/*/*/web-hooks/*", "/tokens/*",
-                        "/policies/*"})
+                        "/policies/*", "/prefix-hooks/*/*"})
         && !matchesPath(path, {"/srv/*/web-hooks"}) && path.find_first_of("?#") == std::string_view::npos;
 }
 

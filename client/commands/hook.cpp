@@ -13,6 +13,7 @@
 #include "net/refusal.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <utility>
@@ -23,8 +24,11 @@ namespace nesoi::client
 namespace
 {
 
+constexpr std::string_view prefixHooksBeginning = "/prefix-hooks/app."; ///< A prefix and a name follow.
+
 struct HookOptions {
-    std::string owner; ///< The path of an application or a service. For `hook list`, also /, /app or /srv.
+    /// The path of an application or a service, or a prefix such as /app/prod-*. For `hook list`, also /, /app or /srv.
+    std::string owner;
     std::string name;
     std::string url;
     std::string secretFile;
@@ -32,12 +36,18 @@ struct HookOptions {
     bool reportsHeartbeats = false;
     bool showsSecrets = false;
 
-    [[nodiscard]] std::string path() const { return owner + "/web-hooks/" + name; }
+    [[nodiscard]] bool hasPrefix() const { return owner.ends_with('*'); }
+    [[nodiscard]] std::string path() const
+    {
+        if (!hasPrefix())
+            return owner + "/web-hooks/" + name;
+        return std::string(prefixHooksBeginning) + nameInPath(owner.substr(0, owner.size() - 1)) + '/' + name;
+    }
 };
 
 Option hookOwnerArgument(HookOptions &options)
 {
-    return pathArgument(options.owner, "An application or a service, such as /app/shop", {"/app/*", "/srv/*"});
+    return pathArgument(options.owner, "An application, a service, or a prefix: '/app/prod-*'", {"/app/*", "/srv/*"});
 }
 
 /// Returns the arguments that name an existing web-hook.
@@ -46,21 +56,37 @@ std::vector<Option> existingHookArguments(HookOptions &options)
     return {hookOwnerArgument(options), {"[NAME]", &options.name, "The web-hook, unless PATH is its whole path"}};
 }
 
-/// Also accepts the paths of the REST API: /app/shop/web-hooks and /app/shop/web-hooks/NAME.
+std::optional<Error> checkHookPrefix(const std::string &owner)
+{
+    constexpr std::size_t maxPrefixSize = 124;
+    const std::string name = nameInPath(owner);
+    if (!name.contains('*'))
+        return std::nullopt;
+    if (owner.starts_with("/srv/"))
+        return Error{"A web-hook can cover a prefix of applications, but not of services. Add one to each service."};
+    const std::string prefix = name.substr(0, name.size() - 1);
+    if (!name.ends_with('*') || prefix.size() > maxPrefixSize || !isName(prefix + 'x'))
+        return wrongValue("A prefix has up to 124 characters of a name and then one *, such as '/app/prod-*'", owner);
+    return std::nullopt;
+}
+
+/// Also accepts the paths of the REST API, such as /app/shop/web-hooks and /app/shop/web-hooks/NAME.
 std::optional<Error> normalizeHookOwner(HookOptions &options)
 {
     std::string &path = options.owner;
     if (std::optional<Error> problem = normalizeResourcePath("hook", path))
         return problem;
-    if (matchesPath(path, {"/*/*/web-hooks/*"}) && options.name.empty()) {
+    if (matchesPath(path, {"/*/*/web-hooks/*", "/prefix-hooks/*/*"}) && options.name.empty()) {
         options.name = path.substr(path.rfind('/') + 1);
         path.erase(path.rfind('/'));
     }
     if (matchesPath(path, {"/*/*/web-hooks"}))
         path.erase(path.rfind('/'));
+    if (path.starts_with(prefixHooksBeginning))
+        path = "/app/" + path.substr(prefixHooksBeginning.size()) + '*';
     if (!matchesPath(path, {"/app/*", "/srv/*"}))
         return wrongValue("A web-hook belongs to an application or a service, such as /app/shop or /srv/shop", path);
-    return std::nullopt;
+    return checkHookPrefix(path);
 }
 
 std::optional<Error> checkHookPath(HookOptions &options)
@@ -169,7 +195,11 @@ int addHook(CommonOptions &common, const HookOptions &options)
         = [&](const ConfigValue &one) { return one.at("endpoint").text.substr(0, shown) == url.substr(0, shown); };
     EventLoop loop;
     const WriteOutcome response = WriteSender(loop, common.nodes).create(std::move(request), hasEndpoint);
-    const std::string arguments = options.owner + ' ' + options.name;
+    const std::string arguments
+        = (options.hasPrefix() ? '\'' + options.owner + '\'' : options.owner) + ' ' + options.name;
+    if (options.hasPrefix() && isUnknownRoute(response) && !common.printsJson) // Compat(0.5.0)
+        return logError(
+            "A web-hook for a prefix needs a newer nesoid on all nodes. To see their releases: nesoi members");
     if (response.isConflict() && !common.printsJson)
         return logError(options.path() + " exists already. To replace it, first run: nesoi hook delete " + arguments);
     if (response.status / 100 != 2)
@@ -242,14 +272,15 @@ std::string explainHookFailure(Requester &requester, Nodes &nodes, const ConfigV
     return "The last attempt ended with: " + status;
 }
 
-/// Returns the web-hooks whose paths have this beginning, or logs why it cannot.
-std::optional<ConfigValue> readHooksBelow(Requester &requester, const std::string &prefix)
+/// Returns the web-hooks of a list whose paths have this beginning, or logs why it cannot.
+std::optional<ConfigValue> readHooksBelow(Requester &requester, const std::string &list, const std::string &prefix)
 {
     constexpr std::size_t pageSize = 1000;
     ConfigValue hooks{ConfigValue::Type::Object};
-    const std::string target = "/web-hooks?limit=" + std::to_string(pageSize) + "&prefix=" + percentEncoded(prefix);
+    const std::string target = list + "?limit=" + std::to_string(pageSize) + "&prefix=" + percentEncoded(prefix);
+    const bool mayBeUnknown = list == "/prefix-hooks"; // Compat(0.5.0): These nodes have none.
     std::string position;
-    while (const std::optional<ConfigValue> page = requester.readJson(target + position)) {
+    while (const std::optional<ConfigValue> page = requester.readJson(target + position, mayBeUnknown)) {
         hooks.children.insert(hooks.children.end(), page->children.begin(), page->children.end());
         if (page->children.size() < pageSize)
             return hooks;
@@ -258,14 +289,47 @@ std::optional<ConfigValue> readHooksBelow(Requester &requester, const std::strin
     return std::nullopt;
 }
 
+/// Returns whether a web-hook for a prefix covers an application that `hook list` asks for.
+bool coversListedOwner(const ConfigValue &hook, const std::string &owner)
+{
+    const std::string &covers = hook.at("covers").text;
+    if (owner == "/" || owner == "/app" || owner.starts_with(covers.substr(0, covers.size() - 1)))
+        return true;
+    return owner.ends_with('*') && covers.starts_with(owner.substr(0, owner.size() - 1));
+}
+
+/// Returns the web-hooks that are notified of the owner, or of anything below it. Logs why it cannot.
+std::optional<ConfigValue> readListedHooks(Requester &requester, const HookOptions &options)
+{
+    const std::string &owner = options.owner;
+    const std::string prefix = options.hasPrefix() ? owner.substr(0, owner.size() - 1) : owner + '/';
+    std::optional<ConfigValue> hooks = readHooksBelow(requester, "/web-hooks", owner == "/" ? owner : prefix);
+    // That list leaves out what the token may not read. The one of the owner tells a refusal from an empty list.
+    const bool mayBeHidden = hooks && hooks->children.empty() && matchesPath(owner, {"/*/*"}) && !options.hasPrefix();
+    if (!hooks || (mayBeHidden && !requester.read(owner + "/web-hooks")))
+        return std::nullopt;
+    if (owner.starts_with("/srv"))
+        return hooks;
+    const std::optional<ConfigValue> others = readHooksBelow(requester, "/prefix-hooks", "/");
+    if (!others)
+        return std::nullopt;
+    std::ranges::copy_if(others->children, std::back_inserter(hooks->children),
+                         [&owner](const ConfigValue &hook) { return coversListedOwner(hook, owner); });
+    return hooks;
+}
+
+std::string ownerOfListedHook(const ConfigValue &hook)
+{
+    return hook.key.starts_with(prefixHooksBeginning) ? hook.at("covers").text
+                                                      : hook.key.substr(0, hook.key.rfind("/web-hooks/"));
+}
+
 int listHooks(CommonOptions &common, const HookOptions &options)
 {
     Requester requester(common);
     const bool isAll = options.owner == "/";
-    std::optional<ConfigValue> hooks = readHooksBelow(requester, isAll ? "/" : options.owner + '/');
-    // That list leaves out what the token may not read. The one of the owner tells a refusal from an empty list.
-    const bool mayBeHidden = hooks && hooks->children.empty() && matchesPath(options.owner, {"/*/*"});
-    if (!hooks || (mayBeHidden && !requester.read(options.owner + "/web-hooks")))
+    std::optional<ConfigValue> hooks = readListedHooks(requester, options);
+    if (!hooks)
         return requester.exitCode();
     if (!options.name.empty())
         std::erase_if(hooks->children, [&](const ConfigValue &hook) { return hook.key != options.path(); });
@@ -279,7 +343,7 @@ int listHooks(CommonOptions &common, const HookOptions &options)
             = hasFailed ? explainHookFailure(requester, common.nodes, hook, options.showsSecrets) : "";
         const std::string &last = hook.at("last_delivery").text;
         const std::string &url = hook.at("endpoint").text;
-        rows.push_back({hook.key.substr(0, hook.key.rfind("/web-hooks/")), hook.at("name").text,
+        rows.push_back({ownerOfListedHook(hook), hook.at("name").text,
                         options.showsSecrets ? url : maskSecretsInText(url), state,
                         last.empty() ? "-" : shortTime(last), reason});
         if (hasFailed)
@@ -349,6 +413,7 @@ Command makeHookAddCommand(CommonOptions &common)
     };
     command.examples = {
         {"Notify a server of each change", "nesoi hook add /app/shop mine http://10.0.0.7:4322/nesoi"},
+        {"Tell a chat of all applications with a prefix", "nesoi hook add '/app/prod-*' team - <chat-url.txt"},
         {"Tell a chat when hosts come and go", "nesoi hook add /srv/shop team - <chat-url.txt"},
     };
     command.unexpectedWordsMessage = "Use: nesoi hook add PATH NAME URL. `nesoi hook add --help` lists the options.";
@@ -366,9 +431,11 @@ Command makeHookListCommand(CommonOptions &common)
     command.summary = "Shows the web-hooks, and why one fails";
     command.options = {hookOwnerArgument(*options), showSecretsOption(options->showsSecrets)};
     command.options.front().synopsis = "[PATH]";
-    command.options.front().help = "An application or a service. Default: all";
+    command.options.front().help = "An application, a service or a prefix. Default: all";
     command.examples = {{"Show the web-hooks of an application", "nesoi hook list /app/shop"}};
     command.check = [options]() -> std::optional<Error> {
+        if (matchesPath(options->owner, {"/web-hooks", "/prefix-hooks"}))
+            options->owner = "/";
         if (options->owner != "/" && !matchesPath(options->owner, {"/app", "/srv"}))
             return normalizeHookOwner(*options);
         return normalizeResourcePath("hook", options->owner);

@@ -316,7 +316,7 @@ void UndoCommand::printResult(const HttpResponse &response, bool isNew)
     const ConfigValue stored = parseResponse(response.body);
     if (!m_common.printsJson && matchesPath(m_path, {"/tokens/*"}) && stored.find("token") != nullptr)
         printLines({"Its new token, which is shown only now: " + stored.at("token").text});
-    if (isNew && matchesPath(m_path, {"/*/*/web-hooks/*"}))
+    if (isNew && matchesPath(m_path, {"/*/*/web-hooks/*", "/prefix-hooks/*/*"}))
         log("Warning: a web-hook is restored without its secret and its Authorization value. If it had them, set new "
             "ones.");
     logWarnings(response.warnings, stringMember(parseResponse(m_earlier.body), "updated_at"));

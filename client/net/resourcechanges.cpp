@@ -120,7 +120,7 @@ ConfigValue withoutAddedMembers(const std::string &path, ConfigValue document)
     if (isSchemaPath(path))
         return document;
     std::set<std::string> added{"updated_at"};
-    if (matchesPath(path, {"/*/*/web-hooks/*"}))
+    if (matchesPath(path, {"/*/*/web-hooks/*", "/prefix-hooks/*/*"}))
         added.insert({"failing", "failures", "last_delivery", "last_status", "next_try"});
     else if (matchesPath(path, {"/tokens/*"}))
         added.insert({"revoked", "token"});

@@ -95,7 +95,7 @@ WatchPosition::WatchPosition(std::string path, const std::string &text)
     : m_path(std::move(path))
     , m_isSingle(matchesPath(m_path,
                              {"/app/*", "/app/*/config", "/srv/*/*", "/tokens/*", "/policies/*", "/app/*/web-hooks/*",
-                              "/srv/*/web-hooks/*"})
+                              "/srv/*/web-hooks/*", "/prefix-hooks/*/*"})
                  && !matchesPath(m_path, {"/srv/*/web-hooks"}))
 {
     std::istringstream words(text);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "gossip/member.h"
+#include "hooks/subscription.h"
 #include "resource/resourcepath.h"
 #include "store/store.h"
 
@@ -24,7 +25,7 @@ using LeaderTimes = std::map<NodeId, HybridTime>;
 /// checkpoints is valid. If one of them takes the other into account, it is valid. Otherwise the web-hook must be
 /// notified again.
 struct Checkpoint {
-    ResourcePath hook;
+    ResourcePath hook; ///< The path of the subscription.
     RecordVersion registration; ///< The version of the hook's record.
     quint64 state = 0; ///< subjectState() at that time. 0 is also the state of a missing subject.
     bool isAccepted = false; ///< The receiver accepted the notification.
@@ -60,6 +61,11 @@ public:
     void remove(const ResourcePath &hook);
 
     [[nodiscard]] const Checkpoint *find(const ResourcePath &hook) const; ///< Returns null if there is none.
+    /// Returns the subscriptions of a web-hook that have a checkpoint.
+    [[nodiscard]] std::vector<ResourcePath> subscriptionsOf(const ResourcePath &hook) const
+    {
+        return subscriptionsIn(m_checkpoints, hook);
+    }
     [[nodiscard]] quint64 revision() const { return m_revision; } ///< Returns the revision of the last change.
     /// Returns the checkpoints that changed after this revision, in the order of the changes, at most max.
     [[nodiscard]] std::vector<Checkpoint> since(quint64 revision,

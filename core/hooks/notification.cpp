@@ -3,6 +3,7 @@
 
 #include "hooks/notification.h"
 
+#include "hooks/subscription.h"
 #include "resource/canonicaljson.h"
 #include "store/recordfields.h"
 
@@ -46,18 +47,19 @@ QByteArrayView eventOf(const ResourcePath &subject, const ChangeSummary &summary
     return event;
 }
 
-QByteArray begin(const ResourcePath &hook, const QByteArray &publicUrl)
+QByteArray begin(const ResourcePath &hook, const QByteArray &uri)
 {
-    return "{\"name\": " + jsonString(hook.name()) + ", \"uri\": " + jsonString(publicUrl + hook.subject().text());
+    return "{\"name\": " + jsonString(hook.name()) + ", \"uri\": " + jsonString(uri);
 }
 
 } // namespace
 
 Notification notificationOf(const DueDelivery &due, const Store &store, const QByteArray &publicUrl)
 {
-    const ResourcePath subject = due.hook.subject();
+    const ResourcePath subject = subjectOfSubscription(due.hook);
     const ChangeSummary &summary = due.summary;
-    QByteArray body = begin(due.hook, publicUrl) + ", \"event\": " + jsonString(eventOf(subject, summary, store));
+    QByteArray body = begin(hookOfSubscription(due.hook), publicUrl + subject.text())
+        + ", \"event\": " + jsonString(eventOf(subject, summary, store));
     if (summary.time != HybridTime())
         body += ", \"updated_at\": " + jsonString(summary.time.toUpdatedAt());
     if (!summary.reason.isEmpty())
@@ -77,7 +79,9 @@ Notification notificationOf(const DueDelivery &due, const Store &store, const QB
 
 Notification testNotification(const ResourcePath &hook, const QByteArray &publicUrl, quint64 random)
 {
-    return {.id = idOf(random), .body = begin(hook, publicUrl) + ", \"event\": \"test\"}"};
+    const std::optional<QByteArray> prefix = hook.coveredPrefix();
+    const QByteArray subject = prefix ? QByteArray("/app?prefix=" + *prefix) : hook.subject().text();
+    return {.id = idOf(random), .body = begin(hook, publicUrl + subject) + ", \"event\": \"test\"}"};
 }
 
 ChangeSummary unknownChange(const Store &store, const ResourcePath &subject)

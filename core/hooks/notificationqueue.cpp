@@ -3,6 +3,8 @@
 
 #include "hooks/notificationqueue.h"
 
+#include "hooks/subscription.h"
+
 #include <algorithm>
 #include <iterator>
 #include <set>
@@ -686,16 +688,19 @@ void NotificationQueue::recordTest(const ResourcePath &hook, const DeliveryOutco
         if (outcome.received && chat->second.gone)
             d->reopen(chat->second, now);
     }
-    Hook &tested = d->hookAt(hook);
-    tested.lastDeliveryMs = outcome.endedAtMs;
-    tested.lastStatus = outcome.status;
-    const bool isFailing = tested.phase == Phase::Failing;
-    if (!outcome.received || (!isFailing && tested.phase != Phase::Waiting))
-        return;
-    d->leave(tested);
-    if (isFailing)
-        tested.since = now;
-    d->makeReady(tested, now);
+    d->hookAt(hook);
+    for (const ResourcePath &subscription : subscriptionsOf(hook)) {
+        Hook &tested = d->hookAt(subscription);
+        tested.lastDeliveryMs = outcome.endedAtMs;
+        tested.lastStatus = outcome.status;
+        const bool isFailing = tested.phase == Phase::Failing;
+        if (!outcome.received || (!isFailing && tested.phase != Phase::Waiting))
+            continue;
+        d->leave(tested);
+        if (isFailing)
+            tested.since = now;
+        d->makeReady(tested, now);
+    }
 }
 
 std::vector<ResourcePath> NotificationQueue::ready() const
@@ -730,6 +735,28 @@ std::optional<HookState> NotificationQueue::state(const ResourcePath &hook) cons
     state.isInFlight = known.phase == Phase::InFlight;
     state.isFailing = known.phase == Phase::Failing;
     return state;
+}
+
+std::vector<ResourcePath> NotificationQueue::subscriptionsOf(const ResourcePath &hook) const
+{
+    return subscriptionsIn(d->hooks, hook);
+}
+
+std::optional<HookState> NotificationQueue::combinedState(const ResourcePath &hook) const
+{
+    const auto rank = [](const HookState &one) { return std::tie(one.isFailing, one.failures, one.lastDeliveryMs); };
+    std::optional<HookState> worst;
+    std::optional<MonotonicMs> nextTry;
+    for (const ResourcePath &subscription : subscriptionsOf(hook)) {
+        const HookState one = state(subscription).value_or(HookState());
+        if (one.nextTry && (!nextTry || one.nextTry < nextTry))
+            nextTry = one.nextTry;
+        if (!worst || rank(one) > rank(*worst))
+            worst = one;
+    }
+    if (worst)
+        worst->nextTry = nextTry;
+    return worst;
 }
 
 NotificationQueue::Depth NotificationQueue::depth(MonotonicMs now) const

@@ -81,7 +81,9 @@ struct HookState {
     bool operator==(const HookState &) const = default;
 };
 
-/// Decides which hook is notified of what, and when. At most one delivery per hook is in flight; changes that happen
+/// Decides which hook is notified of what, and when. Here, each subscription counts as a hook of its own.
+///
+/// At most one delivery per hook is in flight; changes that happen
 /// meanwhile are merged into the next one. A failed delivery is repeated for a day with exponential back-off and
 /// jitter, and new changes do not make it earlier. The receiver can ask for a longer wait, up to maxRetryDelay. After
 /// that day the hook is failing. The next change or successful test starts a new series of attempts. Each change is
@@ -151,6 +153,10 @@ public:
 
     /// Returns the state of a hook, or nothing if it was never notified.
     [[nodiscard]] std::optional<HookState> state(const ResourcePath &hook) const;
+    /// Returns the subscriptions of a web-hook that have a state. After a test, its own path is one of them.
+    [[nodiscard]] std::vector<ResourcePath> subscriptionsOf(const ResourcePath &hook) const;
+    /// Returns the state of all these together. It shows a failure if one of them has failed.
+    [[nodiscard]] std::optional<HookState> combinedState(const ResourcePath &hook) const;
 
     struct Depth {
         /// Hooks that wait for a delivery, without those in flight and failing ones.

@@ -56,18 +56,6 @@ ChatPace paceOf(const ParsedHook &hook)
     return chat ? ChatPace{chat->url, chat->service == ChatService::Discord ? 2000 : 1000} : ChatPace();
 }
 
-/// Returns whether a web-hook must be notified. state: the current state of its subject.
-bool isDue(const ParsedHook &hook, const Checkpoint *last, quint64 state)
-{
-    const bool isSameRegistration = last && last->registration == hook.record.version();
-    if (last) {
-        const bool isSettled = last->isAccepted || (last->isGivenUp && isSameRegistration);
-        if (!isSettled || last->state != state)
-            return true;
-    }
-    return !isSameRegistration && hook.registration.seen != state;
-}
-
 /// Returns whether the Store has a change of a web-hook's subject that was committed after the web-hook.
 bool hasLaterChange(const Store &store, const Record &hook)
 {
@@ -82,7 +70,7 @@ bool hasLaterChange(const Store &store, const Record &hook)
 /// Returns whether a message for people is pending. Then each change is added to it, so that none is unknown.
 bool isCollectingNotes(const ParsedHook &hook, const NotificationQueue &queue)
 {
-    const auto queued = queue.state(hook.record.path());
+    const auto queued = queue.state(hook.path);
     return queued && (queued->nextTry || queued->isInFlight) && hook.registration.chat;
 }
 
@@ -107,14 +95,23 @@ void Notifier::receive(const Checkpoint &checkpoint, MonotonicMs now)
     m_settling.emplace_back(now + settlingMs, checkpoint.hook);
     // A retry may be accepted before that time, although the receiver ignores its known id.
     const auto queued = m_queue.state(checkpoint.hook);
-    if (const RecordPointer hook = m_store.find(checkpoint.hook); hook && queued && queued->nextTry)
-        notifyIfDue(ParsedHook(*hook), now);
+    if (const RecordPointer hook = findHook(checkpoint.hook); hook && queued && queued->nextTry)
+        notifyIfDue(ParsedHook(*hook, checkpoint.hook), now);
 }
 
 void Notifier::forgetDeleted()
 {
     for (const Checkpoint &one : m_checkpoints.since(0)) {
-        if (!m_store.findIncludingTombstone(one.hook))
+        const ResourcePath hook = hookOfSubscription(one.hook);
+        const auto queued = m_queue.state(one.hook);
+        const bool isIdle = !queued || (!queued->nextTry && !queued->isInFlight);
+        const bool hasEnded = hook != one.hook && one.state == 0 && (one.isAccepted || one.isGivenUp) && isIdle
+            && !m_store.findIncludingTombstone(subjectOfSubscription(one.hook));
+        if (hasEnded) {
+            m_queue.remove(one.hook);
+            m_sent.erase(one.hook);
+        }
+        if (hasEnded || !m_store.findIncludingTombstone(hook))
             m_checkpoints.remove(one.hook);
     }
 }
@@ -137,18 +134,81 @@ void Notifier::becomeLeader(MonotonicMs now)
     m_isLeading = true;
     for (const RecordPointer &record : m_store.members(ResourcePath::allHooks(), {}).records) {
         const ParsedHook hook(*record);
-        const ResourcePath path = record->path();
         if (hook.registration.refreshes)
-            m_hooksOfRefreshes.insert(path.text());
-        const Checkpoint *last = m_checkpoints.find(path);
-        const bool isGivenUp = last && last->isGivenUp;
-        const bool mustNotify = isDue(hook, last, stateOf(hook));
-        if (!mustNotify && !isGivenUp)
-            continue;
-        const MonotonicMs pendingMs = last && !last->isAccepted && !(isGivenUp && mustNotify) ? last->pendingMs : 0;
-        m_queue.resume(path, receiverOf(hook.registration.endpoint), unknownChangeFor(hook), pendingMs, !mustNotify,
-                       now, paceOf(hook));
+            m_hooksOfRefreshes.insert(hook.path.text());
+        takeOver(hook, now);
     }
+    takeOverPrefixHooks(now);
+}
+
+/// Looks at the applications once for each prefix. For each web-hook, it then checks only those that have changed.
+void Notifier::takeOverPrefixHooks(MonotonicMs now)
+{
+    std::map<QByteArray, std::vector<RecordPointer>> byPrefix;
+    for (const RecordPointer &hook : m_store.liveRecords(Kind::PrefixHook)) {
+        if (const auto prefix = hook->path().coveredPrefix())
+            byPrefix[*prefix].push_back(hook);
+    }
+    for (const auto &[prefix, hooks] : byPrefix) {
+        const ApplicationsByChange covered = findApplicationsByChange(m_store, prefix);
+        for (const RecordPointer &hook : hooks) {
+            m_prefixHooks[prefix].insert(hook->path());
+            for (const ResourcePath &subscription : subscriptionsToCheck(*hook, covered))
+                takeOver(ParsedHook(*hook, subscription), now);
+        }
+    }
+}
+
+/// Continues where the last leader has stopped with a subscription.
+void Notifier::takeOver(const ParsedHook &hook, MonotonicMs now)
+{
+    const Checkpoint *last = m_checkpoints.find(hook.path);
+    const bool isGivenUp = last && last->isGivenUp;
+    const bool mustNotify = isDue(hook);
+    if (!mustNotify && !isGivenUp)
+        return;
+    const MonotonicMs pendingMs = last && !last->isAccepted && !(isGivenUp && mustNotify) ? last->pendingMs : 0;
+    m_queue.resume(hook.path, receiverOf(hook.registration.endpoint), unknownChangeFor(hook), pendingMs, !mustNotify,
+                   now, paceOf(hook));
+}
+
+/// Returns the subscriptions that may be due: those with a checkpoint, and those of applications with a later change.
+std::set<ResourcePath> Notifier::subscriptionsToCheck(const Record &prefixHook,
+                                                      const ApplicationsByChange &covered) const
+{
+    const ResourcePath path = prefixHook.path();
+    const HybridTime since = subscribedSince(prefixHook);
+    std::set<ResourcePath> subscriptions;
+    for (const ResourcePath &subscription : m_checkpoints.subscriptionsOf(path)) {
+        if (m_checkpoints.find(subscription)->registration.time >= since) // Not of a deleted web-hook with this name
+            subscriptions.insert(subscription);
+    }
+    for (auto later = covered.upper_bound(since); later != covered.end(); ++later)
+        subscriptions.insert(subscriptionOf(path, later->second));
+    return subscriptions;
+}
+
+/// Returns whether a subscription must be notified.
+bool Notifier::isDue(const ParsedHook &hook) const
+{
+    const Checkpoint *last = m_checkpoints.find(hook.path);
+    const quint64 state = stateOf(hook);
+    const bool isSameRegistration = last && last->registration == hook.record.version();
+    if (last) {
+        const bool isSettled = last->isAccepted || (last->isGivenUp && isSameRegistration);
+        if (!isSettled || last->state != state)
+            return true;
+    }
+    if (hook.record.pathKind() == Kind::Hook)
+        return !isSameRegistration && hook.registration.seen != state;
+    const RecordPointer change
+        = last ? RecordPointer() : lastChangeOf(m_store, hook.subject(), hook.registration.chat.has_value());
+    return change && change->changedAt > subscribedSince(hook.record);
+}
+
+RecordPointer Notifier::findHook(const ResourcePath &subscription) const
+{
+    return m_store.find(hookOfSubscription(subscription));
 }
 
 void Notifier::stepDown()
@@ -157,6 +217,7 @@ void Notifier::stepDown()
     m_settling.clear();
     m_sent.clear();
     m_hooksOfRefreshes.clear();
+    m_prefixHooks.clear();
     m_queue.clear();
     for (const HookDelivery &delivery : std::exchange(m_waiting, {}))
         m_queue.ended(delivery.attempt, {}, 0);
@@ -164,7 +225,7 @@ void Notifier::stepDown()
 
 void Notifier::committed(const Commit &commit, MonotonicMs now)
 {
-    const bool mayNotify = m_isLeading && m_store.size().of(ResourceKind::Hook) > 0;
+    const bool mayNotify = m_isLeading && m_store.size().hasHooks();
     std::unordered_set<const Record *> revived;
     for (const RecordPointer &host : commit.revived)
         revived.insert(&*host);
@@ -174,6 +235,8 @@ void Notifier::committed(const Commit &commit, MonotonicMs now)
         const bool isRevived = revived.contains(&*change.after);
         if (change.after->pathKind() == Kind::Hook)
             hookChanged(change, now);
+        else if (change.after->pathKind() == Kind::PrefixHook)
+            prefixHookChanged(change, now);
         else if (mayNotify && (isRevived || !isRefresh(change) || wantsRefreshesOf(*change.after)))
             changed(change, isRevived, now);
     }
@@ -192,10 +255,29 @@ bool Notifier::wantsRefreshesOf(const Record &host) const
     return hook != m_hooksOfRefreshes.end() && hook->startsWith(service);
 }
 
+/// Returns the web-hooks of a subject, including those for a prefix of its name.
+std::vector<RecordPointer> Notifier::hooksOfSubject(const ResourcePath &subject) const
+{
+    std::vector<RecordPointer> hooks = m_store.members(subject.hooks(), {}).records;
+    if (subject.kind() != Kind::Application || m_prefixHooks.empty())
+        return hooks;
+    for (qsizetype size = 0; size <= subject.name().size(); ++size) {
+        const auto found = m_prefixHooks.find(subject.name().first(size));
+        if (found == m_prefixHooks.end())
+            continue;
+        for (const ResourcePath &path : found->second) {
+            if (RecordPointer hook = m_store.find(path))
+                hooks.push_back(std::move(hook));
+        }
+    }
+    return hooks;
+}
+
 void Notifier::changed(const Change &change, bool isRevived, MonotonicMs now)
 {
     const Record &record = *change.after;
-    const std::vector<RecordPointer> hooks = m_store.members(record.path().hooks(), {}).records;
+    const ResourcePath subject = record.path().subject();
+    const std::vector<RecordPointer> hooks = hooksOfSubject(subject);
     if (hooks.empty())
         return;
     ChangeSummary summary = summaryOf(record, isLive(change.before),
@@ -211,9 +293,10 @@ void Notifier::changed(const Change &change, bool isRevived, MonotonicMs now)
     std::optional<ChatNote> chatNote;
     bool isNoteKnown = isMereRefresh; // A note may take long to make, and a refresh has none.
     for (const RecordPointer &stored : hooks) {
-        const ParsedHook hook(*stored);
+        const ParsedHook hook(*stored, subscriptionOf(stored->path(), subject));
         // If the hook was registered after the change, its client may have seen it: hookChanged() decides.
-        if (stored->sequence > record.sequence && hasOwnRow && !isCollectingNotes(hook, m_queue))
+        if (stored->pathKind() == Kind::Hook && stored->sequence > record.sequence && hasOwnRow
+            && !isCollectingNotes(hook, m_queue))
             continue;
         if (hook.registration.chat) {
             if (!std::exchange(isNoteKnown, true))
@@ -232,14 +315,7 @@ void Notifier::hookChanged(const Change &change, MonotonicMs now)
     const ResourcePath path = hook.path();
     m_hooksOfRefreshes.erase(path.text());
     if (hook.isTombstone()) {
-        m_sent.erase(path);
-        m_queue.remove(path); // Its checkpoint stays as long as the tombstone: see forgetDeleted().
-        const auto isOfHook = [&path](const HookDelivery &delivery) { return delivery.hook == path; };
-        for (const HookDelivery &delivery : m_waiting) {
-            if (isOfHook(delivery))
-                m_queue.ended(delivery.attempt, {}, now);
-        }
-        std::erase_if(m_waiting, isOfHook);
+        dropDeliveries(path, now);
     } else if (m_isLeading) {
         const ParsedHook parsed(hook);
         if (parsed.registration.refreshes)
@@ -249,6 +325,51 @@ void Notifier::hookChanged(const Change &change, MonotonicMs now)
         if (isLive(change.before) || hook.author != m_author || !canWaitForCommits(parsed))
             notifyIfDue(parsed, now);
     }
+}
+
+void Notifier::prefixHookChanged(const Change &change, MonotonicMs now)
+{
+    const Record &hook = *change.after;
+    const ResourcePath path = hook.path();
+    const std::optional<QByteArray> prefix = path.coveredPrefix();
+    if (!prefix || !m_isLeading)
+        return;
+    if (hook.isTombstone()) {
+        dropDeliveries(path, now);
+        m_prefixHooks[*prefix].erase(path);
+        if (m_prefixHooks[*prefix].empty())
+            m_prefixHooks.erase(*prefix);
+        return;
+    }
+    m_prefixHooks[*prefix].insert(path);
+    const HookRegistration registration = parseHook(hook.body());
+    if (!isLive(change.before) && hook.author == m_author && registration.seen == 0)
+        return; // It was just created here, so all later changes have later commits.
+    if (isLive(change.before) && isSentElsewhere(parseHook(change.before->body()), registration)) {
+        for (const ResourcePath &subscription : m_queue.subscriptionsOf(path))
+            m_queue.remove(subscription); // Failures of the previous receiver do not count.
+    }
+    for (const ResourcePath &subscription : subscriptionsToCheck(hook, findApplicationsByChange(m_store, *prefix))) {
+        const ParsedHook parsed(hook, subscription);
+        const RecordPointer last = lastChangeOf(m_store, parsed.subject(), registration.chat.has_value());
+        if (!last || last->sequence < hook.sequence) // Otherwise its commit follows.
+            notifyIfDue(parsed, now);
+    }
+}
+
+/// Forgets the notifications of a deleted web-hook. Its checkpoints stay as long as the tombstone: see forgetDeleted().
+void Notifier::dropDeliveries(const ResourcePath &hook, MonotonicMs now)
+{
+    for (const ResourcePath &subscription : subscriptionsIn(m_sent, hook))
+        m_sent.erase(subscription);
+    for (const ResourcePath &subscription : m_queue.subscriptionsOf(hook))
+        m_queue.remove(subscription);
+    const auto isOfHook = [&hook](const HookDelivery &delivery) { return hookOfSubscription(delivery.hook) == hook; };
+    for (const HookDelivery &delivery : m_waiting) {
+        if (isOfHook(delivery))
+            m_queue.ended(delivery.attempt, {}, now);
+    }
+    std::erase_if(m_waiting, isOfHook);
 }
 
 /// Returns whether the commits that follow are enough for a web-hook that was just created on this node. The Store may
@@ -273,11 +394,10 @@ void Notifier::expired(const Record &host, MonotonicMs now)
 
 void Notifier::notifyIfDue(const ParsedHook &hook, MonotonicMs now)
 {
-    const ResourcePath path = hook.record.path();
-    const auto queued = m_queue.state(path);
+    const auto queued = m_queue.state(hook.path);
     if (queued && queued->isInFlight)
         return; // ended() decides.
-    if (!isCollectingNotes(hook, m_queue) && isDue(hook, m_checkpoints.find(path), stateOf(hook)))
+    if (!isCollectingNotes(hook, m_queue) && isDue(hook))
         notify(hook, unknownChangeFor(hook), now);
 }
 
@@ -285,37 +405,36 @@ void Notifier::notifyIfDue(const ParsedHook &hook, MonotonicMs now)
 void Notifier::checkSettled(MonotonicMs now)
 {
     for (; !m_settling.empty() && m_settling.front().first <= now; m_settling.pop_front()) {
-        if (const RecordPointer hook = m_store.find(m_settling.front().second))
-            notifyIfDue(ParsedHook(*hook), now);
+        if (const RecordPointer hook = findHook(m_settling.front().second))
+            notifyIfDue(ParsedHook(*hook, m_settling.front().second), now);
     }
 }
 
-std::vector<RecordPointer> Notifier::deadHostsFor(const Record &hook) const
+std::vector<RecordPointer> Notifier::deadHostsFor(const ResourcePath &subject) const
 {
-    const ResourcePath subject = hook.path().subject();
     return subject.kind() == Kind::Service ? m_deadHosts(subject) : std::vector<RecordPointer>();
 }
 
 /// Returns the state of a web-hook's subject, as far as the web-hook is notified of it.
 quint64 Notifier::stateOf(const ParsedHook &hook) const
 {
-    const ResourcePath subject = hook.record.path().subject();
-    const std::vector<RecordPointer> dead = deadHostsFor(hook.record);
+    const ResourcePath subject = hook.subject();
+    const std::vector<RecordPointer> dead = deadHostsFor(subject);
     return hook.registration.chat ? chatState(m_store, subject, dead) : subjectState(m_store, subject, dead);
 }
 
 ChangeSummary Notifier::unknownChangeFor(const ParsedHook &hook) const
 {
-    const ResourcePath subject = hook.record.path().subject();
+    const ResourcePath subject = hook.subject();
     ChangeSummary summary = unknownChange(m_store, subject);
     if (hook.registration.chat)
-        summary.chat = notesOfState(m_store, subject, deadHostsFor(hook.record), m_maxComparisonBytes);
+        summary.chat = notesOfState(m_store, subject, deadHostsFor(subject), m_maxComparisonBytes);
     return summary;
 }
 
 void Notifier::notify(const ParsedHook &hook, const ChangeSummary &summary, MonotonicMs now)
 {
-    m_queue.changed(hook.record.path(), receiverOf(hook.registration.endpoint), summary, now, paceOf(hook));
+    m_queue.changed(hook.path, receiverOf(hook.registration.endpoint), summary, now, paceOf(hook));
 }
 
 // ---- Deliveries
@@ -324,7 +443,7 @@ std::optional<HookDelivery> Notifier::next(MonotonicMs now, qint64 clusterUs)
 {
     checkSettled(now);
     while (auto due = m_queue.next(now)) {
-        const RecordPointer hook = m_store.find(due->hook);
+        const RecordPointer hook = findHook(due->hook);
         if (!hook) { // The hook was deleted. committed() will be called soon.
             m_queue.remove(due->hook);
             m_queue.ended(due->attempt, {}, now);
@@ -332,13 +451,13 @@ std::optional<HookDelivery> Notifier::next(MonotonicMs now, qint64 clusterUs)
         }
         // Receivers ignore known ids, so a repeated notification cannot report a newer state than the first one.
         Sent &sent = m_sent[due->hook];
-        const ParsedHook parsed(*hook);
+        const ParsedHook parsed(*hook, due->hook);
         const Checkpoint *last = m_checkpoints.find(due->hook);
         if (!due->isRepeated)
             sent.state = stateOf(parsed);
         else if (last && last->state != sent.state) // Nor can it correct what another leader has reported since.
             notify(parsed, unknownChangeFor(parsed), now);
-        recordAttempt(*hook, sent.state, due->pendingMs, clusterUs);
+        recordAttempt(parsed, sent.state, due->pendingMs, clusterUs);
         sent.revision = m_checkpoints.revisionOf(due->hook);
         m_waiting.push_back({*std::move(due), hook, sent.revision});
     }
@@ -354,24 +473,26 @@ std::optional<HookDelivery> Notifier::next(MonotonicMs now, qint64 clusterUs)
 /// Records that a web-hook is about to be notified of this state, unless recordDue() has done so. Each attempt needs a
 /// checkpoint of its own: another leader may have taken the last one into account, and notified the web-hook of a newer
 /// state.
-void Notifier::recordAttempt(const Record &hook, quint64 state, MonotonicMs pendingMs, qint64 clusterUs)
+void Notifier::recordAttempt(const ParsedHook &hook, quint64 state, MonotonicMs pendingMs, qint64 clusterUs)
 {
-    const ResourcePath path = hook.path();
+    const ResourcePath &path = hook.path;
     const Checkpoint *last = m_checkpoints.find(path);
     Sent &sent = m_sent[path];
     const bool isUnused = sent.recorded == m_checkpoints.revisionOf(path) && sent.recorded != sent.revision;
-    if (isUnused && last && last->registration == hook.version() && last->state == state
+    if (isUnused && last && last->registration == hook.record.version() && last->state == state
         && pendingMs < last->pendingMs + maxPendingError)
         return;
-    note({.hook = path, .registration = hook.version(), .state = state, .pendingMs = pendingMs}, clusterUs);
+    note({.hook = path, .registration = hook.record.version(), .state = state, .pendingMs = pendingMs}, clusterUs);
     sent.recorded = m_checkpoints.revisionOf(path);
 }
 
 void Notifier::recordDue(qint64 clusterUs)
 {
     for (const ResourcePath &path : m_queue.ready()) {
-        if (const RecordPointer hook = m_store.find(path))
-            recordAttempt(*hook, stateOf(ParsedHook(*hook)), 0, clusterUs);
+        if (const RecordPointer hook = findHook(path)) {
+            const ParsedHook parsed(*hook, path);
+            recordAttempt(parsed, stateOf(parsed), 0, clusterUs);
+        }
     }
 }
 
@@ -384,7 +505,7 @@ void Notifier::notKept(MonotonicMs now, qint64 clusterUs)
 void Notifier::ended(const HookDelivery &delivery, const DeliveryOutcome &outcome, MonotonicMs now, qint64 clusterUs)
 {
     m_queue.ended(delivery.attempt, outcome, now);
-    const RecordPointer hook = m_store.find(delivery.hook);
+    const RecordPointer hook = findHook(delivery.hook);
     const Checkpoint *last = m_checkpoints.find(delivery.hook);
     if (!last && !hook)
         return;
@@ -404,7 +525,7 @@ void Notifier::ended(const HookDelivery &delivery, const DeliveryOutcome &outcom
     }
     const bool isRegisteredAgain = hook && hook->version() != delivery.record->version();
     if (m_isLeading && hook && (!isOnly || isRegisteredAgain))
-        notifyIfDue(ParsedHook(*hook), now);
+        notifyIfDue(ParsedHook(*hook, delivery.hook), now);
 }
 
 } // namespace nesoi

@@ -5,6 +5,7 @@
 
 #include "hooks/checkpoint.h"
 #include "hooks/notificationqueue.h"
+#include "hooks/subscription.h"
 #include "resource/hookregistration.h"
 #include "store/store.h"
 
@@ -26,16 +27,24 @@ struct HookDelivery : DueDelivery {
     quint64 revision = 0; ///< Checkpoints::revisionOf() when the delivery began.
 };
 
-/// The record of a web-hook with its parsed text.
+/// A subscription, with the record of its web-hook and the parsed text of that.
 struct ParsedHook {
-    explicit ParsedHook(const Record &stored)
+    ParsedHook(const Record &stored, ResourcePath subscription)
         : record(stored)
         , registration(parseHook(stored.body()))
+        , path(std::move(subscription))
+    {
+    }
+    explicit ParsedHook(const Record &ordinary)
+        : ParsedHook(ordinary, ordinary.path())
     {
     }
 
+    [[nodiscard]] ResourcePath subject() const { return subjectOfSubscription(path); }
+
     const Record &record;
     const HookRegistration registration;
+    const ResourcePath path; ///< Of the subscription.
 };
 
 /// Decides which web-hooks to notify of which changes, and what the next leader must know about that.
@@ -43,6 +52,9 @@ struct ParsedHook {
 /// A running leader adds each change to the NotificationQueue. Before it sends a notification, it records the state of
 /// the subject in the web-hook's Checkpoint, on disk. A new leader compares these states with the current ones. So each
 /// change is followed by a notification, whichever nodes fail. A notification may be sent twice.
+///
+/// A PrefixHook has no checkpoint for an application that has not changed since the web-hook was created. So a new
+/// leader compares the times of these two instead.
 ///
 /// Threads: one. No I/O; time and randomness are arguments. clusterUs: the cluster's time in microseconds since 1970.
 class Notifier
@@ -60,7 +72,8 @@ public:
     /// Processes a checkpoint of the data file or of another member. If another leader has notified a web-hook, this
     /// one notifies it again after settlingMs, unless their data is equal by then or this node no longer leads.
     void receive(const Checkpoint &checkpoint, MonotonicMs now);
-    /// Removes the checkpoints of web-hooks whose tombstones were dropped.
+    /// Removes the checkpoints of web-hooks whose tombstones were dropped, and what a PrefixHook knows of such
+    /// applications.
     void forgetDeleted();
     [[nodiscard]] const Checkpoints &checkpoints() const { return m_checkpoints; }
 
@@ -96,17 +109,26 @@ public:
 private:
     void changed(const Change &change, bool isRevived, MonotonicMs now);
     void hookChanged(const Change &change, MonotonicMs now);
+    void prefixHookChanged(const Change &change, MonotonicMs now);
+    void takeOverPrefixHooks(MonotonicMs now);
+    void takeOver(const ParsedHook &hook, MonotonicMs now);
+    void dropDeliveries(const ResourcePath &hook, MonotonicMs now);
+    [[nodiscard]] std::vector<RecordPointer> hooksOfSubject(const ResourcePath &subject) const;
+    [[nodiscard]] std::set<ResourcePath> subscriptionsToCheck(const Record &prefixHook,
+                                                              const ApplicationsByChange &covered) const;
+    [[nodiscard]] RecordPointer findHook(const ResourcePath &subscription) const;
+    [[nodiscard]] bool isDue(const ParsedHook &hook) const;
     [[nodiscard]] bool canWaitForCommits(const ParsedHook &hook) const;
     [[nodiscard]] bool wantsRefreshesOf(const Record &host) const;
     void expired(const Record &host, MonotonicMs now);
     void notifyIfDue(const ParsedHook &hook, MonotonicMs now);
     void notify(const ParsedHook &hook, const ChangeSummary &summary, MonotonicMs now);
     void checkSettled(MonotonicMs now);
-    [[nodiscard]] std::vector<RecordPointer> deadHostsFor(const Record &hook) const;
+    [[nodiscard]] std::vector<RecordPointer> deadHostsFor(const ResourcePath &subject) const;
     [[nodiscard]] quint64 stateOf(const ParsedHook &hook) const;
     [[nodiscard]] ChangeSummary unknownChangeFor(const ParsedHook &hook) const;
     void note(Checkpoint checkpoint, qint64 clusterUs);
-    void recordAttempt(const Record &hook, quint64 state, MonotonicMs pendingMs, qint64 clusterUs);
+    void recordAttempt(const ParsedHook &hook, quint64 state, MonotonicMs pendingMs, qint64 clusterUs);
 
     const NodeId m_author;
     const Store &m_store;
@@ -119,8 +141,10 @@ private:
         quint64 revision = 0; ///< Checkpoints::revisionOf() for the last attempt.
         quint64 recorded = 0; ///< The same for the last checkpoint of recordAttempt().
     };
-    std::map<ResourcePath, Sent> m_sent; ///< By web-hook.
+    std::map<ResourcePath, Sent> m_sent; ///< By subscription.
     std::set<QByteArray> m_hooksOfRefreshes; ///< While it leads: the paths of the web-hooks that want refreshes.
+    /// While it leads: the paths of the PrefixHooks by their prefixes, as far as it has processed their commits.
+    std::map<QByteArray, std::set<ResourcePath>, std::less<>> m_prefixHooks;
     std::vector<HookDelivery> m_waiting; ///< For the disk.
     quint64 m_keptRevision = 0; ///< See kept().
     bool m_isLeading = false;

@@ -200,6 +200,21 @@ std::optional<Problem> checkHook(const CanonicalObject &object)
     return std::nullopt;
 }
 
+/// Checks what is special about a PrefixHook, and sets `covers`.
+std::optional<Problem> completePrefixHook(CanonicalObject &object, const ResourcePath &path)
+{
+    const std::optional<QByteArray> prefix = path.coveredPrefix();
+    if (!prefix)
+        return Problem{
+            400, "bad-name",
+            "Begin the prefix with \"app.\": a web-hook for /app/prod-* is at /prefix-hooks/app.prod-/NAME."};
+    const QByteArray covers = "/app/" + *prefix + '*';
+    if (const JsonMember *given = object.find("covers"); given && given->string != covers)
+        return Problem{400, "name-mismatch", "`covers` must be " + jsonString(covers) + ", as in the path.", "/covers"};
+    object.set({"covers", Type::String, jsonString(covers), covers});
+    return std::nullopt;
+}
+
 bool isControlOrLineBreak(char32_t character)
 {
     return (character < 0x20 && character != '\t') || (character >= 0x7F && character <= 0x9F) || character == 0x2028
@@ -271,6 +286,9 @@ Result<Document, Problem> parseHookDocument(const ResourcePath &path, QByteArray
     auto object = parseNamed(path, body, limits);
     if (auto problem = object ? checkHook(*object) : object.error())
         return *std::move(problem);
+    const bool hasPrefix = path.kind() == ResourceKind::PrefixHook;
+    if (auto problem = hasPrefix ? completePrefixHook(*object, path) : std::nullopt)
+        return *std::move(problem);
     const auto chat = ChatAddress::parse(object->find("endpoint")->string);
     if (auto problem
         = chat ? hideChatUrl(*object, *chat, context.currentSecret) : resolveSecret(*object, context.currentSecret))
@@ -279,7 +297,7 @@ Result<Document, Problem> parseHookDocument(const ResourcePath &path, QByteArray
         return *std::move(problem);
     for (const QByteArrayView member : path.traits().addedMembers)
         object->remove(member);
-    const quint64 state = !chat ? context.seen : context.seenByChat ? context.seenByChat() : 0;
+    const quint64 state = !chat || hasPrefix ? context.seen : context.seenByChat ? context.seenByChat() : 0;
     const QByteArray seen = QByteArray::number(state, 16).rightJustified(16, '0');
     object->set({"_seen", Type::String, jsonString(seen), seen});
     return Document{path, object->print()};

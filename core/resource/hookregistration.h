@@ -35,7 +35,8 @@ struct HookRegistration {
     QByteArray endpoint; ///< With `chat`, only the origin.
     QByteArray secret{}; ///< Empty: none.
     bool refreshes = false; ///< It is also notified when a host is merely refreshed.
-    quint64 seen = 0; ///< subjectState() when the hook was registered; with `chat`, chatState().
+    /// subjectState() when the hook was registered; with `chat`, chatState(). For a PrefixHook, see subscribedSince().
+    quint64 seen = 0;
     std::optional<ChatAddress> chat{}; ///< Its URL is empty if the web-hook has lost it, as in an export.
     std::optional<HookAuthorization> authorization{}; ///< An old node may have lost it, or changed the endpoint.
 

@@ -32,6 +32,9 @@ enum class ResourceKind : quint8 {
     Hooks,
     Hook,
     AllHooks,
+    AllPrefixHooks,
+    PrefixHooks, ///< Those with the same prefix.
+    PrefixHook, ///< A web-hook of all applications with a prefix. No list of released programs contains it.
     Tokens,
     Token,
     Schema,
@@ -57,6 +60,11 @@ enum class ResourceKind : quint8 {
     UnknownBelowTokens ///< The same; like a token, it needs a cluster key, and its tombstone stays for ever.
 };
 inline constexpr size_t kindCount = static_cast<size_t>(ResourceKind::UnknownBelowTokens) + 1;
+
+[[nodiscard]] inline bool isHookKind(ResourceKind kind)
+{
+    return kind == ResourceKind::Hook || kind == ResourceKind::PrefixHook;
+}
 
 /// All that depends on the kind of a resource or a collection: one row of the table in kinds.cpp.
 struct KindTraits {

@@ -197,7 +197,15 @@ QByteArrayView ResourcePath::keyOf(QByteArrayView member) const
 
 bool ResourcePath::isOfHooks() const
 {
-    return m_kind == Kind::Hook || m_kind == Kind::Hooks || m_kind == Kind::AllHooks;
+    return isHookKind(m_kind) || isHookKind(traits().listed.value_or(traits().member.value_or(m_kind)));
+}
+
+std::optional<QByteArray> ResourcePath::coveredPrefix() const
+{
+    constexpr QByteArrayView beginning("/prefix-hooks/app.");
+    if (m_kind != Kind::PrefixHook || !m_text.startsWith(beginning))
+        return std::nullopt;
+    return m_text.first(m_nameAt - 1).sliced(beginning.size());
 }
 
 ResourcePath ResourcePath::collection() const
@@ -224,6 +232,8 @@ std::vector<ResourcePath> ResourcePath::shownAt() const
         places.push_back(services());
     if (m_kind == Kind::Hook)
         places.push_back(allHooks());
+    if (m_kind == Kind::PrefixHook)
+        places.push_back(allPrefixHooks());
     return places;
 }
 

@@ -44,6 +44,9 @@ namespace nesoi
 ///     /srv/NAME/web-hooks       Hooks (collection)
 ///     /srv/NAME/web-hooks/HOOK  Hook
 ///     /web-hooks                AllHooks (collection: the hooks of all subjects, which stand in their own Hooks, too)
+///     /prefix-hooks             AllPrefixHooks (collection: those of all prefixes)
+///     /prefix-hooks/app.PREFIX  PrefixHooks (collection)
+///     /prefix-hooks/app.PREFIX/HOOK  PrefixHook
 ///     /policies                 Policies (collection)
 ///     /policies/NAME            Policy
 ///     /secrets                  Secrets (collection of collections)
@@ -82,6 +85,7 @@ public:
     [[nodiscard]] static ResourcePath applications() { return ResourcePath(Kind::Applications); }
     [[nodiscard]] static ResourcePath services() { return ResourcePath(Kind::Services); }
     [[nodiscard]] static ResourcePath allHooks() { return ResourcePath(Kind::AllHooks); }
+    [[nodiscard]] static ResourcePath allPrefixHooks() { return ResourcePath(Kind::AllPrefixHooks); }
     [[nodiscard]] static ResourcePath allMaintenance() { return ResourcePath(Kind::AllMaintenance); }
     [[nodiscard]] static ResourcePath policies() { return ResourcePath(Kind::Policies); }
     [[nodiscard]] static ResourcePath secrets() { return ResourcePath(Kind::Secrets); }
@@ -104,8 +108,11 @@ public:
     [[nodiscard]] bool isKnown() const { return traits().isKnown; } ///< False for records that clients never see.
     /// Returns whether it is stored as a record of its own.
     [[nodiscard]] bool isRecord() const { return traits().parse != nullptr || !isKnown(); }
-    [[nodiscard]] bool listsPaths() const { return traits().listed.has_value(); } ///< AllHooks or AllMaintenance.
-    [[nodiscard]] bool isOfHooks() const; ///< Hook, Hooks or AllHooks: shown with delivery states.
+    [[nodiscard]] bool listsPaths() const { return traits().listed.has_value(); } ///< Such as AllHooks.
+    [[nodiscard]] bool isOfHooks() const; ///< A web-hook or a list of them: shown with delivery states.
+    /// Returns the beginning of the names of the applications that a PrefixHook covers. Returns nothing for other
+    /// paths.
+    [[nodiscard]] std::optional<QByteArray> coveredPrefix() const;
 
     /// Returns the name of the application, the service, the host, the hook, the secret or the token. Empty for the
     /// other collections.

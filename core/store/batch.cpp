@@ -99,7 +99,8 @@ WritePurpose purposeOfWrite(const Document &document, const RecordPointer &curre
     if (current && kind == ResourceKind::Host && document.text.size() <= maxHostSize)
         return WritePurpose::ReturningInstance;
     const bool isState = kind == ResourceKind::Maintenance
-        || (!document.path.traits().isListed && kind != ResourceKind::SecretVersion);
+        || (!document.path.traits().isListed && kind != ResourceKind::SecretVersion
+            && kind != ResourceKind::PrefixHook);
     return current || isState ? WritePurpose::Change : WritePurpose::NewResource;
 }
 

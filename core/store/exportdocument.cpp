@@ -127,7 +127,7 @@ Result<ExportDocument, ExportError> ExportDocument::parse(QByteArrayView file, i
 
 QByteArray writableText(const Store &store, const ResourcePath &path, const QByteArray &text)
 {
-    if (path.kind() != ResourceKind::Hook)
+    if (!isHookKind(path.kind()))
         return text;
     auto object = parseCanonicalObject(text, maxStoredDepth);
     if (!object)

@@ -50,6 +50,7 @@ qint64 costOfIndexes(ResourceKind kind, QByteArrayView body)
     case Policy:
         return costOfParsedRecord + costOfRule * body.count('\n') + 2 * body.size();
     case Hook:
+    case PrefixHook:
         return costOfHook;
     case Rollout:
     case Proposal:

@@ -319,10 +319,10 @@ Change Store::apply(const RecordPointer &record)
     return {live ? Change::Kind::Replaced : Change::Kind::Created, current, record};
 }
 
-std::vector<RecordPointer> Store::tombstones() const
+std::vector<RecordPointer> Store::tombstones(QByteArrayView prefix) const
 {
     const std::shared_lock lock(m_mutex);
-    return {m_tombstones.begin(), m_tombstones.end()};
+    return {m_tombstones.lowerBound(prefix), m_tombstones.lowerBound(prefix.toByteArray().append('\x7F'))};
 }
 
 std::vector<RecordPointer> Store::liveRecords(ResourceKind kind, const QByteArray &prefix) const
@@ -438,6 +438,8 @@ const Store::NamedCollection *Store::collectionOf(const ResourcePath &path) cons
 
 const Store::Collection<Store::textOf> &Store::listOf(const ResourcePath &path) const
 {
+    if (path.kind() == Kind::AllPrefixHooks)
+        return m_allPrefixHooks;
     return path.kind() == Kind::AllHooks ? m_allHooks : m_allMaintenance;
 }
 
@@ -461,6 +463,8 @@ void Store::addToCollections(const RecordPointer &record, const RecordPointer &r
         .insert(record, replaced);
     if (kind == Kind::Hook)
         m_allHooks.insert(record, replaced);
+    if (kind == Kind::PrefixHook)
+        m_allPrefixHooks.insert(record, replaced);
     if (kind == Kind::Maintenance)
         m_allMaintenance.insert(record, replaced);
     if (kind == Kind::Host && !replaced)
@@ -491,6 +495,8 @@ void Store::removeFromCollections(const RecordPointer &record)
         m_servicesHash.remove(record->pathText());
     if (kind == Kind::Hook)
         m_allHooks.erase(*record);
+    if (kind == Kind::PrefixHook)
+        m_allPrefixHooks.erase(*record);
     if (kind == Kind::Maintenance)
         m_allMaintenance.erase(*record);
     if (kind == Kind::SecretVersion)

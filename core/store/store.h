@@ -173,8 +173,8 @@ public:
 
     /// Stores a record if it is newer than the current one (last writer wins).
     Change apply(const RecordPointer &record);
-    /// Returns all tombstones, ordered by the text of their path.
-    [[nodiscard]] std::vector<RecordPointer> tombstones() const;
+    /// Returns the tombstones whose paths have this prefix, ordered by the text of their path.
+    [[nodiscard]] std::vector<RecordPointer> tombstones(QByteArrayView prefix = {}) const;
     /// Returns the live records of a kind. This is for those that no collection shows. prefix: of their collections.
     [[nodiscard]] std::vector<RecordPointer> liveRecords(ResourceKind kind, const QByteArray &prefix = {}) const;
     /// Returns those of liveRecords() that may mention an application or a secret (MentionIndex), in the same order.
@@ -209,6 +209,7 @@ public:
     struct Size {
         /// Returns the number of live records of a kind.
         [[nodiscard]] qsizetype of(ResourceKind kind) const { return byKind[size_t(kind)]; }
+        [[nodiscard]] bool hasHooks() const { return of(ResourceKind::Hook) + of(ResourceKind::PrefixHook) > 0; }
 
         std::array<qsizetype, kindCount> byKind{};
         qsizetype live = 0; ///< Of all kinds.
@@ -254,7 +255,8 @@ private:
     std::array<Collections, kindCount> m_collections;
     CollectionHash m_servicesHash;
     ServiceNames m_serviceNames;
-    Collection<textOf> m_allHooks; ///< All web-hooks.
+    Collection<textOf> m_allHooks; ///< Without those for prefixes.
+    Collection<textOf> m_allPrefixHooks;
     Collection<textOf> m_allMaintenance;
     SortedRecords<textOf> m_tombstones;
     std::map<ResourcePath, RecordPointer> m_firstWithSecret; ///< For firstWithSameSecret().

@@ -42,7 +42,7 @@ void markOverwritten(std::span<Version> versions, HybridTime current)
 
 quint64 textHashOf(const ResourcePath &path, QByteArrayView text)
 {
-    const QByteArrayView key = path.kind() == ResourcePath::Kind::Hook ? QByteArrayView("_seen") : "updated_at";
+    const QByteArrayView key = isHookKind(path.kind()) ? QByteArrayView("_seen") : "updated_at";
     const QByteArrayView added = path.kind() == ResourceKind::Schema ? QByteArrayView() : topLevelMember(text, key);
     const qsizetype begin = added.isNull() ? text.size() : added.data() - text.data();
     Hash128 hash;

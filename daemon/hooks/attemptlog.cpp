@@ -17,7 +17,8 @@ namespace
 
 qsizetype bytesOf(const HookAttempt &attempt)
 {
-    return qsizetype(sizeof(HookAttempt)) + attempt.id.size() + attempt.response.excerpt.size()
+    return qsizetype(sizeof(HookAttempt)) + attempt.id.size() + attempt.application.size()
+        + attempt.response.excerpt.size()
         + (attempt.response.reason.size() + attempt.response.loggedReason.size()) * qsizetype(sizeof(QChar))
         + 100; // Overhead of the containers.
 }

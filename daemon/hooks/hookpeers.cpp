@@ -46,7 +46,7 @@ std::optional<quint64> readHex(const QJsonValue &value)
 std::optional<ResourcePath> readHookPath(const QString &text)
 {
     const auto path = ResourcePath::fromRecordText(text.toLatin1());
-    return path && path->kind() == ResourcePath::Kind::Hook ? path : std::nullopt;
+    return path && isHookKind(path->kind()) ? path : std::nullopt;
 }
 
 QByteArray bytesOf(const QJsonValue &value)
@@ -104,7 +104,7 @@ QJsonObject toJson(const Checkpoint &checkpoint)
 
 std::optional<Checkpoint> parseCheckpoint(const QJsonObject &json)
 {
-    const auto hook = readHookPath(json["hook"_L1].toString());
+    const auto hook = parseSubscription(json["hook"_L1].toString().toLatin1());
     const auto registeredAt = readHex(json["registered_at"_L1]);
     const auto registeredBy = readHex(json["registered_by"_L1]);
     const auto state = readHex(json["state"_L1]);
@@ -159,6 +159,7 @@ QJsonObject toJson(const HookAttempt &attempt)
     return {{u"id"_s, QString::fromLatin1(attempt.id)},
             {u"node"_s, toHex(attempt.node.value)},
             {u"test"_s, attempt.isTest},
+            {u"application"_s, QString::fromLatin1(attempt.application)},
             {u"kind"_s, QString::fromLatin1(toText(attempt.response.kind))},
             {u"status"_s, attempt.response.status},
             {u"excerpt"_s, QString::fromLatin1(attempt.response.excerpt.toBase64())},
@@ -176,6 +177,7 @@ std::optional<HookAttempt> parseAttempt(const QJsonObject &json)
         return std::nullopt;
     HookAttempt attempt{
         .id = bytesOf(json["id"_L1]), .node = {*node}, .isTest = json["test"_L1].toBool(), .response = {}};
+    attempt.application = bytesOf(json["application"_L1]);
     attempt.response = {.kind = *kind,
                         .status = json["status"_L1].toInt(),
                         .excerpt = QByteArray::fromBase64(bytesOf(json["excerpt"_L1])).left(HookResponse::maxExcerpt),

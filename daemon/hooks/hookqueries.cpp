@@ -131,7 +131,7 @@ void HookQueries::states(HookSelection hooks, const HookService::StatesFound &fo
 
 Members HookQueries::find(const HookSelection &hooks) const
 {
-    if (hooks.path.kind() != ResourcePath::Kind::Hook)
+    if (!hooks.path.isRecord())
         return m_setup.store.members(hooks.path, hooks.selection);
     Members one;
     if (RecordPointer hook = m_setup.store.find(hooks.path))
@@ -148,7 +148,7 @@ ShownHookStates HookQueries::ownStates(const Members &hooks)
     ShownHookStates states;
     for (const RecordPointer &hook : hooks.records) {
         const ResourcePath path = hook->path();
-        if (const auto state = m_notifier.queue().state(path))
+        if (const auto state = m_notifier.queue().combinedState(path))
             states[path] = {.lastDelivery = state->lastDeliveryMs ? timeText(*state->lastDeliveryMs) : QByteArray(),
                             .lastStatus = state->lastStatus,
                             .failures = state->failures,
@@ -207,7 +207,7 @@ void HookQueries::respond(const QJsonObject &request, const HookPeers::Received 
 {
     const QString ask = request["ask"_L1].toString();
     const auto path = ResourcePath::parse(request["hook"_L1].toString().toUtf8());
-    const bool isOneHook = path && path->kind() == ResourcePath::Kind::Hook;
+    const bool isOneHook = path && isHookKind(path->kind());
     if (ask == "states"_L1 && path && path->isOfHooks()) {
         const Members found = find({*path, parseSelection(request)});
         QJsonObject response{{u"states"_s, toJson(ownStates(found))}};

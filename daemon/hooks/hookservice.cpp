@@ -76,7 +76,7 @@ QByteArray withoutChatUrl(const QByteArray &excerpt, const QByteArray &url)
 
 bool isHook(const Change &change)
 {
-    return change.after->pathKind() == ResourcePath::Kind::Hook;
+    return isHookKind(change.after->pathKind());
 }
 
 } // namespace
@@ -106,8 +106,8 @@ struct HookService::Private final : QObject, HookCoordinator::Environment {
     void respond(const QByteArray &text, const HookPeers::Received &responded);
     void testHere(const ResourcePath &hook, const Tested &tested);
     /// Replaces the body by a message for people if it is for a chat web-hook.
-    [[nodiscard]] Notification adapted(Notification notification, const Record &hook, const ChatNotes &notes) const;
-    void attempt(const RecordPointer &hook, const Notification &notification, bool isTest,
+    [[nodiscard]] Notification adapted(Notification notification, const ParsedHook &hook, const ChatNotes &notes) const;
+    void attempt(const ParsedHook &hook, const Notification &notification, bool isTest,
                  const std::function<void(const HookAttempt &)> &ended);
 
     const HookSetup setup;
@@ -209,7 +209,7 @@ void HookService::committed(const Commit &commit)
     const bool changesHooks = std::ranges::any_of(commit.changes, isHook);
     if (!changesHooks && !d->wantsCommits.load(std::memory_order_acquire))
         return;
-    const bool isUrgent = changesHooks || d->setup.store.size().of(ResourceKind::Hook) > 0;
+    const bool isUrgent = changesHooks || d->setup.store.size().hasHooks();
     std::unique_lock lock(d->mutex);
     if (d->commitBytes > d->maxQueueBytes) {
         d->commits.clear();
@@ -304,12 +304,15 @@ void HookService::Private::respond(const QByteArray &text, const HookPeers::Rece
 
 // ---- Deliveries
 
-Notification HookService::Private::adapted(Notification notification, const Record &hook, const ChatNotes &notes) const
+Notification HookService::Private::adapted(Notification notification, const ParsedHook &hook,
+                                           const ChatNotes &notes) const
 {
-    const auto chat = parseHook(hook.body()).chat;
+    const std::optional<ChatAddress> &chat = hook.registration.chat;
     if (!chat)
         return notification;
-    ChatMessage message{.cluster = setup.gossip.view()->cluster, .subject = hook.path().subject(), .notes = notes};
+    ChatMessage message{.cluster = setup.gossip.view()->cluster, .subject = hook.subject(), .notes = notes};
+    if (const auto prefix = hook.path.coveredPrefix()) // A test is about all its applications.
+        message.subject = ResourcePath::restore(ResourceKind::Application, "/app/" + *prefix + '*');
     for (const RecordPointer &host : setup.store.members(message.subject, {}).records) {
         ++message.hosts;
         message.hostsInService += setup.liveness.isInService(host->path()) ? 1 : 0;
@@ -319,9 +322,10 @@ Notification HookService::Private::adapted(Notification notification, const Reco
 
 void HookService::Private::deliver(const HookDelivery &delivery)
 {
+    const ParsedHook hook(*delivery.record, delivery.hook);
     const Notification notification
-        = adapted(notificationOf(delivery, setup.store, setup.publicUrl()), *delivery.record, delivery.summary.chat);
-    attempt(delivery.record, notification, false, [this, delivery](const HookAttempt &result) {
+        = adapted(notificationOf(delivery, setup.store, setup.publicUrl()), hook, delivery.summary.chat);
+    attempt(hook, notification, false, [this, delivery](const HookAttempt &result) {
         takeCommits();
         const auto before = notifier.queue().state(delivery.hook);
         DeliveryOutcome outcome = outcomeOf(result.response);
@@ -343,24 +347,28 @@ void HookService::Private::testHere(const ResourcePath &hook, const Tested &test
                        "A notification of " + hook.text() + " is in flight: see its deliveries for the result."});
     } else {
         tests.insert(hook);
-        const Notification notification = adapted(testNotification(hook, setup.publicUrl(), randomBits()), *record, {});
-        const auto chat = parseHook(record->body()).chat;
-        attempt(record, notification, true, [this, hook, chat, tested](const HookAttempt &result) {
-            tests.remove(hook);
-            notifier.queue().recordTest(hook, outcomeOf(result.response), now(), chat ? chat->url : QByteArray());
-            tested(result);
-            coordinator.deliverWhatIsDue();
-        });
+        const ParsedHook parsed(*record, hook);
+        const Notification notification = adapted(testNotification(hook, setup.publicUrl(), randomBits()), parsed, {});
+        attempt(parsed, notification, true,
+                [this, hook, chat = parsed.registration.chat, tested](const HookAttempt &result) {
+                    tests.remove(hook);
+                    notifier.queue().recordTest(hook, outcomeOf(result.response), now(),
+                                                chat ? chat->url : QByteArray());
+                    tested(result);
+                    coordinator.deliverWhatIsDue();
+                });
     }
 }
 
 /// Sends a notification, and records the attempt in the statistics and the AttemptLog.
-void HookService::Private::attempt(const RecordPointer &hook, const Notification &notification, bool isTest,
+void HookService::Private::attempt(const ParsedHook &hook, const Notification &notification, bool isTest,
                                    const std::function<void(const HookAttempt &)> &ended)
 {
-    const HookRegistration to = parseHook(hook->body());
+    const HookRegistration &to = hook.registration;
+    const ResourcePath path = hook.record.path();
+    const QByteArray application = hook.path == path ? QByteArray() : hook.subject().text();
     const auto answered
-        = [this, path = hook->path(), chat = to.chat, id = notification.id, isTest, ended](HookResponse &&response) {
+        = [this, path, application, chat = to.chat, id = notification.id, isTest, ended](HookResponse &&response) {
               if (chat)
                   response.excerpt = withoutChatUrl(response.excerpt, chat->url);
               const double seconds = static_cast<double>(response.durationUs) / 1e6;
@@ -371,8 +379,11 @@ void HookService::Private::attempt(const RecordPointer &hook, const Notification
                   ++statistics.latency[static_cast<size_t>(bucket - latencyBounds.begin())];
                   statistics.latencySum += seconds;
               }
-              const HookAttempt result{
-                  .id = id, .node = setup.writer.nodeId(), .isTest = isTest, .response = std::move(response)};
+              const HookAttempt result{.id = id,
+                                       .node = setup.writer.nodeId(),
+                                       .isTest = isTest,
+                                       .response = std::move(response),
+                                       .application = application};
               if (setup.store.find(path))
                   attempts.add(path, result);
               else

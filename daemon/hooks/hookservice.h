@@ -47,11 +47,12 @@ struct HookAttempt {
     NodeId node; ///< The member that sent it.
     bool isTest = false;
     HookResponse response;
+    QByteArray application{}; ///< For a PrefixHook: the path that the notification is about. Empty for a test.
 };
 
 /// The hooks that a request is about.
 struct HookSelection {
-    ResourcePath path; ///< A Hook; or Hooks or AllHooks for their members,
+    ResourcePath path; ///< A web-hook; or a list of them for its members,
     Selection selection{}; ///< limited to these.
     bool isForClient = false; ///< The request is refused if the states need too much memory.
 

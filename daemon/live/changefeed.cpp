@@ -15,8 +15,7 @@ namespace
 /// A completed web-hook has a new Record::sequence, which the Notifier must know.
 bool isPassedOn(const Change &change)
 {
-    return change.isVisible()
-        || (change.kind == Change::Kind::Completed && change.after->pathKind() == ResourcePath::Kind::Hook);
+    return change.isVisible() || (change.kind == Change::Kind::Completed && isHookKind(change.after->pathKind()));
 }
 
 } // namespace

@@ -88,6 +88,12 @@ constexpr auto routeTable = [] {
         {Delete, "/{subject}/web-hooks/{hook}", Access::Resource, deleteRecord},
         {Get, "/{subject}/web-hooks/{hook}/deliveries", Access::Resource, getDeliveries},
         {Post, "/{subject}/web-hooks/{hook}/test", Access::Resource, testHook},
+        {Get, "/prefix-hooks", Access::Resource, getResource},
+        {Get, "/prefix-hooks/{prefix}/{hook}", Access::Resource, getResource},
+        {Put, "/prefix-hooks/{prefix}/{hook}", Access::ResourceOfAdministrator, putRecord, large},
+        {Delete, "/prefix-hooks/{prefix}/{hook}", Access::ResourceOfAdministrator, deleteRecord},
+        {Get, "/prefix-hooks/{prefix}/{hook}/deliveries", Access::ResourceOfAdministrator, getDeliveries},
+        {Post, "/prefix-hooks/{prefix}/{hook}/test", Access::ResourceOfAdministrator, testHook},
         {Get, "/{resource}/history", Access::Resource, getVersions},
         {Get, "/{resource}/history/{version}", Access::Resource, getVersion, 0, "/{resource}/history"},
         {Get, "/history", Access::History, getHistory},
@@ -153,6 +159,7 @@ QByteArrayList expandPattern(const QByteArray &pattern)
                                                                "srv/{name}/{host}/maintenance",
                                                                "{subject}/web-hooks/{hook}",
                                                                "policies/{name}",
+                                                               "prefix-hooks/{prefix}/{hook}",
                                                                "tokens/{name}"}
                                               : QByteArrayList{"app/{name}", "srv/{name}"};
     QByteArrayList paths;

@@ -179,7 +179,7 @@ constexpr auto statusTable = [] {
         {HostsExpired, "Heartbeats have stopped for {expired} of {hosts} hosts.",
          "See nesoi instances {path}. Read the logs of these instances, or delete the hosts that are gone for good."},
         {WebHookFailing, "The receiver does not accept its notifications.",
-         "See nesoi get {path}/deliveries. Fix the receiver and send a test, or delete the web-hook."},
+         "See nesoi hook list {path}. Fix the receiver and send a test, or delete the web-hook."},
         {ServiceStarting, "No instance serves, because all are restarting or starting.{action_sentence}",
          "Follow it with nesoi instances {path}.{prevention}"},
         {RolloutWaiting, "A change is waiting to start, with {approved} of {approvals} approvals.",

@@ -252,21 +252,27 @@ void StatusService::checkHooks(bool isLeading, size_t maxEntries)
         m_hookRound = {};
         return;
     }
-    auto &[states, next, entries] = m_hookRound;
+    auto &[states, isAtPrefixHooks, next, entries] = m_hookRound;
     if (states.valid()) {
         if (states.wait_for(std::chrono::seconds(0)) != std::future_status::ready)
             return;
         for (const auto &[hook, state] : states.get()) {
-            if (needsAttention(state) && entries.size() <= maxEntries)
-                entries.push_back(
-                    {StatusType::WebHookFailing, hook.text(), {{u"attempts"_s, std::max(state.failures, 1)}}});
+            // Compat(0.5.0): These programs cannot read the path of a PrefixHook, so one entry stands for all of them.
+            const QByteArray path = (hook.kind() == ResourceKind::Hook ? hook : ResourcePath::allHooks()).text();
+            if (needsAttention(state) && entries.size() <= maxEntries
+                && (entries.empty() || entries.back().path != path))
+                entries.push_back({StatusType::WebHookFailing, path, {{u"attempts"_s, std::max(state.failures, 1)}}});
         }
-        if (next.isEmpty())
+        if (next.isEmpty() && !isAtPrefixHooks)
             m_hookEntries = std::exchange(entries, {});
     }
-    const HookSelection page{ResourcePath::allHooks(), {.after = next, .limit = hooksInOneCheck}};
-    const Members members = m_setup.own.store.members(page.path, page.selection);
+    const Store &store = m_setup.own.store;
+    const HookSelection page{isAtPrefixHooks ? ResourcePath::allPrefixHooks() : ResourcePath::allHooks(),
+                             {.after = next, .limit = hooksInOneCheck}};
+    const Members members = store.members(page.path, page.selection);
     next = members.more ? members.records.back()->pathText().toByteArray() : QByteArray();
+    if (!members.more)
+        isAtPrefixHooks = !isAtPrefixHooks && store.holds(ResourcePath::allPrefixHooks());
     const auto promise = std::make_shared<std::promise<ShownHookStates>>();
     states = promise->get_future();
     m_setup.hooks.states(page, [promise](ShownHookStates &&found) { promise->set_value(std::move(found)); });

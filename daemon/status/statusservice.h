@@ -63,6 +63,7 @@ private:
     /// One round of questions about the states of all web-hooks.
     struct HookRound {
         std::future<ShownHookStates> states{};
+        bool isAtPrefixHooks = false; ///< The next page has those. They follow the ordinary web-hooks.
         QByteArray next{}; ///< The path after which the next page begins; empty after the last page.
         std::vector<StatusEntry> entries{};
     };

@@ -208,7 +208,7 @@ qint64 maxBytesToTransfer(qint64 maxStorage)
 
 bool isRestorable(const Record &record)
 {
-    return record.pathKind() == ResourceKind::SecretVersion
+    return record.pathKind() == ResourceKind::SecretVersion || record.pathKind() == ResourceKind::PrefixHook
         || (record.traits().isListed && record.pathText() != Recovery::path().text()
             && record.pathText() != AwaitedHosts::path().text() && record.pathText() != RestoreWarning::path().text());
 }

@@ -397,9 +397,9 @@ std::vector<Checkpoint> readCheckpoints(Database &database)
             numbers[size_t(i)] = row.integer(i + 1);
         constexpr int othersColumn = int(std::tuple_size_v<CheckpointNumbers>) + 1;
         const QByteArrayView othersText = row.bytes(othersColumn);
-        const std::optional<ResourcePath> hook = ResourcePath::fromRecordText(text);
+        const std::optional<ResourcePath> hook = parseSubscription(text);
         const std::optional<LeaderTimes> others = parseLeaderTimes(othersText);
-        if (!hook || hook->kind() != ResourcePath::Kind::Hook || !others
+        if (!hook || !others
             || row.integer(othersColumn + 1) != checksumOf(numbers, text.toByteArray() + othersText.toByteArray()))
             continue;
         const auto &[registeredAt, registeredBy, state, isAccepted, isGivenUp, pendingMs, time, leader] = numbers;

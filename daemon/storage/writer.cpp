@@ -196,8 +196,9 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
     d.clock = hybridClock;
     d.acceptsTokens = logSettings.hasClusterKey;
     writer->m_notedTime = std::max(d.log->notedTime(), latest.toMicroseconds());
-    const auto isGone
-        = [&store](const Checkpoint &checkpoint) { return !store.findIncludingTombstone(checkpoint.hook); };
+    const auto isGone = [&store](const Checkpoint &checkpoint) {
+        return !store.findIncludingTombstone(hookOfSubscription(checkpoint.hook));
+    };
     if (std::erase_if(writer->m_checkpoints, isGone) > 0)
         d.disk.run(
             [&] { return d.log->keepCheckpoints(writer->m_checkpoints, SqliteLog::OtherCheckpoints::AreDropped); });

@@ -8,6 +8,8 @@
 #include "rest/streams/eventfilter.h"
 #include "store/exportdocument.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -46,6 +48,19 @@ private:
     SlicedExport m_printer;
 };
 
+/// An export cannot have the web-hooks for prefixes, because released programs would refuse their paths.
+ApiWarnings warnOfPrefixHooks(const Store &store, const std::vector<QByteArray> &paths)
+{
+    const auto wouldSelectThem = [](const QByteArray &path) {
+        return path == "/" || path == "/app/" || path == "/web-hooks" || path.startsWith("/prefix-hooks");
+    };
+    if (!store.holds(ResourcePath::allPrefixHooks()) || std::ranges::none_of(paths, wouldSelectThem))
+        return {};
+    return {warningOf("prefix-hooks",
+                      "An export does not contain the web-hooks for prefixes, which nesoi hook list shows. Only a "
+                      "backup keeps them.")};
+}
+
 } // namespace
 
 std::optional<Response> getExport(const ApiCall &call)
@@ -55,8 +70,11 @@ std::optional<Response> getExport(const ApiCall &call)
         return Response::of(filter.error());
     const SlicedExport printer(call.node.gossip.view()->cluster,
                                HybridTime::fromMicroseconds(call.node.liveness.now()).toUpdatedAt());
-    const ExportRecords records(call.node.store, withAllBelow(std::move(filter->paths)));
-    return Response{.source = [records, printer] { return std::make_unique<ExportSource>(records, printer); }};
+    const std::vector<QByteArray> paths = withAllBelow(std::move(filter->paths));
+    const ExportRecords records(call.node.store, paths);
+    Response response{.source = [records, printer] { return std::make_unique<ExportSource>(records, printer); }};
+    response.addWarnings(warnOfPrefixHooks(call.node.store, paths));
+    return response;
 }
 
 } // namespace nesoi

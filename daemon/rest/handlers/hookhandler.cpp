@@ -25,8 +25,6 @@ namespace nesoi
 namespace
 {
 
-using Kind = ResourcePath::Kind;
-
 constexpr qsizetype hashDigits = 16;
 
 bool isHttpStatus(QByteArrayView status)
@@ -67,6 +65,8 @@ QJsonObject shownAttempt(const HookAttempt &attempt)
                        {u"status"_s, response.status != 0 ? QJsonValue(response.status) : QJsonValue()}};
     if (!response.reason.isEmpty())
         object[u"reason"_s] = response.reason;
+    if (!attempt.application.isEmpty())
+        object[u"application"_s] = QString::fromLatin1(attempt.application);
     if (attempt.isTest)
         object[u"test"_s] = true;
     return object;
@@ -147,7 +147,7 @@ Response getHooks(const Store &store, const Read &read, const ShownHookStates &s
         return LongPolls::notSeenYet();
     if (states.refusal)
         return Response::refusal(*states.refusal);
-    return read.path.kind() == Kind::Hook ? answerOne(store, read, states) : answerAll(store, read, states);
+    return read.path.isRecord() ? answerOne(store, read, states) : answerAll(store, read, states);
 }
 
 std::optional<Response> getDeliveries(const ApiCall &call)

@@ -117,6 +117,13 @@ Response notFound(const ResourcePath &path)
 {
     if (path.kind() == ResourceKind::Maintenance)
         return Response::of({404, "not-found", path.collection().text() + " is not out of service."});
+    if (isHookKind(path.kind())) {
+        const ResourcePath list
+            = path.kind() == ResourceKind::Hook ? path.collection() : ResourcePath::allPrefixHooks();
+        return Response::of({404, "not-found",
+                             "There is no web-hook " + path.text()
+                                 + ". To see those that exist, use nesoi hook list (with curl, " + list.text() + ")."});
+    }
     if (path.kind() == ResourceKind::Turns)
         return Response::of({404, "not-found", "No rollout of " + path.subject().text() + " has given any turns."});
     if (path.kind() == ResourceKind::Readings)

@@ -301,7 +301,8 @@ std::optional<Problem> Restore::handleOthers()
         if (problem)
             return problem;
     }
-    for (const ResourcePath &neverPruned : {ResourcePath::policies(), ResourcePath::tokens()}) {
+    for (const ResourcePath &neverPruned :
+         {ResourcePath::policies(), ResourcePath::allPrefixHooks(), ResourcePath::tokens()}) {
         for (const RecordPointer &one : m_node.store.members(neverPruned, {}).records) {
             const bool isOther = anySelects(m_options.withBelow, *one) && !m_present.contains(qHash(one->pathText()));
             if (auto problem = isOther ? m_pass.list(one->pathText(), "kept") : std::nullopt)

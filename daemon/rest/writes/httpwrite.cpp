@@ -153,7 +153,7 @@ ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArra
         const auto skipped = application ? warnOfSchema(call.node, document.text, application->body()) : std::nullopt;
         return skipped ? ApiWarnings{*skipped} : ApiWarnings();
     }
-    if (document.path.kind() == ResourceKind::Hook)
+    if (isHookKind(document.path.kind()))
         return warnOfHook(store, document);
     if (document.path.kind() != ResourceKind::Application)
         return {};
@@ -202,7 +202,7 @@ std::optional<Problem> completeWrite(const ApiCall &call, PendingWrite &write, R
     auto conditions = parseConditions(call.request);
     if (!conditions)
         return conditions.error();
-    if (write.path().kind() == ResourceKind::Hook)
+    if (isHookKind(write.path().kind()))
         conditions->keepFirstParts();
     auto fields = parseRecordFields(call.request);
     if (!fields)

@@ -7,6 +7,7 @@
 #include "hooks/chatnotes.h"
 #include "hooks/checkpoint.h"
 #include "hooks/endpointpolicy.h"
+#include "hooks/subscription.h"
 #include "resource/hookregistration.h"
 
 #include <QHostAddress>
@@ -22,13 +23,21 @@ namespace nesoi
 namespace
 {
 
-/// Returns the context for parsing a Hook. path: a Hook that may already exist, or Hooks.
+/// Returns HookRegistration::seen. current: the web-hook that is replaced, or null.
+quint64 seenAtRegistration(const NodeContext &node, const ResourcePath &path, const RecordPointer &current)
+{
+    if (path.kind() == ResourceKind::PrefixHook)
+        return current ? subscribedSince(*current).ticks : 0;
+    return subjectState(node.store, path.subject(), node.liveness.dead(path.subject()));
+}
+
+/// Returns the context for parsing a Hook. path: a web-hook that may already exist, or Hooks.
 DocumentContext hookContext(const NodeContext &node, const ResourcePath &path)
 {
-    const RecordPointer current = path.kind() == ResourceKind::Hook ? node.store.find(path) : RecordPointer();
+    const RecordPointer current = path.isRecord() ? node.store.find(path) : RecordPointer();
     const HookRegistration replaced = current ? parseHook(current->body()) : HookRegistration();
     return {.currentSecret = replaced.secret,
-            .seen = subjectState(node.store, path.subject(), node.liveness.dead(path.subject())),
+            .seen = seenAtRegistration(node, path, current),
             .seenByChat
             = [&node, path] { return chatState(node.store, path.subject(), node.liveness.dead(path.subject())); },
             .currentAuthorization = replaced.authorization.value_or(HookAuthorization())};
@@ -78,7 +87,7 @@ Result<Document, Problem> parseBody(const NodeContext &node, const ResourcePath 
     const QByteArray json = asUtf8(body);
     if (path.traits().hasIssuedSecret)
         return parseDocument(path, json, limits, {.newSecret = randomSecret()});
-    if (path.kind() == ResourceKind::Hook)
+    if (isHookKind(path.kind()))
         return checkEndpoint(node.hookPolicy, parseDocument(path, json, limits, hookContext(node, path)));
     return parseDocument(path, json, limits);
 }

@@ -211,7 +211,7 @@ std::optional<Problem> checkCandidate(const NodeContext &node, const Document &c
 
 bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayView right)
 {
-    if (path.kind() == ResourceKind::Hook) // Compat(preview): Its web-hooks may lack `_seen`.
+    if (isHookKind(path.kind())) // Compat(preview): Its web-hooks may lack `_seen`.
         return shownHook(left) == shownHook(right) && topLevelMember(left, "secret") == topLevelMember(right, "secret");
     return textHashOf(path, left) == textHashOf(path, right);
 }
