@@ -544,9 +544,7 @@ const std::vector<Setting> &settings()
          "host."_s,
          httpProxy([](Options &options, const QByteArray &url) { options.hookProxy.url = QUrl::fromEncoded(url); })},
         {"Web-hooks"_L1, "hook-proxy-for"_L1, "NAME"_L1,
-         u"Use that proxy for https receivers with exactly this host name, whatever their address. May be given "
-         u"several "
-         "times."_s,
+         u"Use that proxy for the https receivers with exactly this host name. May be given several times."_s,
          proxiedName(), Repeatable},
 
         {"Clients"_L1, "tls-cert"_L1, "FILE"_L1,

@@ -81,13 +81,13 @@ struct HookState {
     bool operator==(const HookState &) const = default;
 };
 
-/// Decides which hook is notified of what, and when. Here, each subscription counts as a hook of its own.
-///
-/// At most one delivery per hook is in flight; changes that happen
+/// Decides which hook is notified of what, and when. At most one delivery per hook is in flight; changes that happen
 /// meanwhile are merged into the next one. A failed delivery is repeated for a day with exponential back-off and
 /// jitter, and new changes do not make it earlier. The receiver can ask for a longer wait, up to maxRetryDelay. After
 /// that day the hook is failing. The next change or successful test starts a new series of attempts. Each change is
 /// followed by at least one attempt.
+///
+/// Each subscription of a PrefixHook counts as a hook of its own.
 ///
 /// Deliveries are fair: receivers take turns, and so do the hooks of one receiver. A slow receiver only uses its own
 /// share of the deliveries in flight. Retries may use at most half of each share and half of the total, but at least

@@ -349,14 +349,13 @@ void HookService::Private::testHere(const ResourcePath &hook, const Tested &test
         tests.insert(hook);
         const ParsedHook parsed(*record, hook);
         const Notification notification = adapted(testNotification(hook, setup.publicUrl(), randomBits()), parsed, {});
-        attempt(parsed, notification, true,
-                [this, hook, chat = parsed.registration.chat, tested](const HookAttempt &result) {
-                    tests.remove(hook);
-                    notifier.queue().recordTest(hook, outcomeOf(result.response), now(),
-                                                chat ? chat->url : QByteArray());
-                    tested(result);
-                    coordinator.deliverWhatIsDue();
-                });
+        const auto chat = parsed.registration.chat;
+        attempt(parsed, notification, true, [this, hook, chat, tested](const HookAttempt &result) {
+            tests.remove(hook);
+            notifier.queue().recordTest(hook, outcomeOf(result.response), now(), chat ? chat->url : QByteArray());
+            tested(result);
+            coordinator.deliverWhatIsDue();
+        });
     }
 }
 

@@ -40,6 +40,29 @@ class Chats(ReleaseTest):
             eventually("the change is told after the upgrade", lambda: receiver.of(HIDDEN))
             self.assertIn("changed `/app/shop`", receiver.of(HIDDEN)[0].body["text"])
 
+    @for_each_release(lambda release: release.level == 4)
+    def test_prefixes_and_authorization_need_all_nodes_and_stay_hidden_from_old_ones(self, release: Build):
+        with self.cluster(release, 2) as cluster, Receiver(cluster.nodes[0].host) as receiver:
+            new, old = cluster.nodes
+            self.restart(self.present, new)
+            cluster.await_meeting()
+            hook = {"name": "team", "endpoint": receiver.url("team")}
+            hooks = {"/prefix-hooks/app.prod-/team": hook, HOOK: hook | {"nesoi_authorization": HIDDEN}}
+            for path, document in hooks.items():
+                self.assertIn(b"old-member", new.ask("PUT", path, document).body)
+            self.nesoi(self.present, old, "hook", "add", "/app/shop", "team", hook["endpoint"],
+                       "--authorization-file", "-", text=HIDDEN, exit_code=1)
+            self.nesoi(self.present, old, "hook", "list")
+
+            self.restart(self.present, old)
+            for path, document in hooks.items():
+                eventually("the web-hook is accepted", lambda: new.ask("PUT", path, document).status == 201)
+            eventually("the other node has them", lambda: old.get(HOOK))
+            self.assertNotIn("prod-", self.nesoi(release, new, "hook", "list"))
+            self.restart(release, old)
+            for path in "/web-hooks", "/export", "/history":
+                self.assertNotRegex(old.get(path), b"hidden|whsec|prefix-hooks", path)
+
     @for_each_release(lambda release: release.joins_at_level_0)
     def test_no_host_is_taken_out_of_service_while_an_old_member_would_list_it(self, release: Build):
         with self.cluster(release, 2) as cluster:

@@ -176,6 +176,8 @@ std::map<QByteArray, Expectation> expectations()
     Expectation policy = resource("/policies/there", 405, 405, 405);
     policy.methods["PUT"] = administrators(200);
     policy.methods["DELETE"] = administrators(204);
+    Expectation prefixHook = policy;
+    prefixHook.path = "/prefix-hooks/app.unused/hook";
     Expectation keepAlive = resource("/srv/there/host/keep-alive", 405, 400, 405);
     keepAlive.methods["GET"] = readers(405);
     Expectation health = resource("/srv/there/host/health", 400, 405, 404);
@@ -247,6 +249,11 @@ std::map<QByteArray, Expectation> expectations()
         {"/{subject}/web-hooks/{hook}/deliveries", resource("/app/there/web-hooks/hook/deliveries", 405, 405, 405)},
         {"/{subject}/web-hooks/{hook}/test", hookTest},
         {"/web-hooks", resource("/web-hooks", 405, 405, 405)},
+        {"/prefix-hooks", resource("/prefix-hooks", 405, 405, 405)},
+        {"/prefix-hooks/{prefix}/{hook}", prefixHook},
+        {"/prefix-hooks/{prefix}/{hook}/deliveries", ofTokens("/prefix-hooks/app.unused/hook/deliveries", 405, 405)},
+        {"/prefix-hooks/{prefix}/{hook}/test",
+         fixed("/prefix-hooks/app.unused/hook/test", administrators(405), administrators(405), administrators(200))},
         {"/tokens", ofTokens("/tokens", 405, 405)},
         {"/tokens/{name}", ofTokens("/tokens/there", 200, 204)},
         {"/tokens/{name}/rotate",
@@ -372,6 +379,7 @@ void TestAccess::prepare() const
     client.put("/srv/there/host/maintenance", "{}", bearer(admin));
     client.put("/srv/there/host/report", "{}", bearer(admin));
     client.put("/app/there/web-hooks/hook", hookBody("hook", "http://127.0.0.1:1/"), bearer(admin));
+    client.put("/prefix-hooks/app.unused/hook", hookBody("hook", "http://127.0.0.1:1/"), bearer(admin));
     client.put("/tokens/there", tokenBody("there", "{}"), bearer(admin));
     client.put("/policies/there", policyBody, bearer(admin));
     client.remove("/app/there/web-hooks/there", bearer(admin));
@@ -415,7 +423,7 @@ void TestAccess::everyRequestNeedsItsRight()
             const QByteArray body = path.startsWith("/tokens") ? tokenBody(name, "{}")
                 : path.startsWith("/policies")                 ? policyBody
                 : path.startsWith("/srv")                      ? hostBody(name)
-                : path.contains("web-hooks")                   ? hookBody(name, "http://127.0.0.1:1/")
+                : path.contains("-hooks")                      ? hookBody(name, "http://127.0.0.1:1/")
                                                                : applicationBody(name);
             const bool isStream = path == "/events" && method == "GET";
             const QByteArray sent = method == "PUT" || method == "POST" || method == "PATCH" ? body : QByteArray();

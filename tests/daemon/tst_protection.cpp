@@ -108,6 +108,9 @@ const QByteArrayList harmlessRows{
     "PUT /{subject}/web-hooks/{hook}",
     "DELETE /{subject}/web-hooks/{hook}",
     "POST /{subject}/web-hooks/{hook}/test",
+    "PUT /prefix-hooks/{prefix}/{hook}",
+    "DELETE /prefix-hooks/{prefix}/{hook}",
+    "POST /prefix-hooks/{prefix}/{hook}/test",
     "PUT /tokens/{name}",
     "DELETE /tokens/{name}",
     "POST /tokens/{name}/rotate",
@@ -135,7 +138,7 @@ const QByteArrayList harmlessRows{
 
 QByteArray withName(QByteArray text, const QByteArray &name)
 {
-    text.replace("{subject}", "app/{name}").replace("{path}", "kv/app/{name}");
+    text.replace("{subject}", "app/{name}").replace("{path}", "kv/app/{name}").replace("{prefix}", "app.{name}");
     for (const char *placeholder : {"{name}", "{host}", "{hook}", "{id}", "{version}"})
         text.replace(placeholder, name);
     return text;

@@ -37,6 +37,19 @@ class Commands(SituationTest):
         self.session(recipe("guides/web-hooks.md", "Add a web-hook", "hook list", address | columns))
         self.assertEqual(node.request("GET", "/app/shop/web-hooks/mine")[0], 404)
 
+    def test_a_prefix_and_a_token(self):
+        receiver = Receiver(self)
+        address = {"10.0.0.7:4322": f"127.0.0.1:{receiver.server_port}"}
+        node = self.start_node("--hook-timeout", 30)
+        self.environment["NESOI_NODE"] = node.url
+        node.put("/app/shop", {"config": 1})
+        (self.folder / "token.txt").write_text("Bearer abc123\n")
+        self.session(recipe("guides/web-hooks.md", "Cover many applications", replace=address))
+        self.assertEqual(receiver.await_next().json()["name"], "audit")
+        self.session(recipe("guides/web-hooks.md", "Send a token", replace=address))
+        node.put("/app/shop", {"config": 2})
+        self.assertEqual(receiver.await_next().headers["Authorization"], "Bearer abc123")
+
 
 @needs("curl", "openssl")
 class Receivers(RecipeTest):
@@ -82,6 +95,14 @@ class Receivers(RecipeTest):
 
 
 class AllowedReceivers(RecipeTest):
+    def test_a_listed_receiver_is_left_to_the_proxy(self):
+        proxy = f"127.0.0.1:{free_port()}"
+        line = recipe("guides/web-hooks.md", "Use a proxy", replace={
+            "proxy.example:3128": proxy, "hooks.slack.com": "chat.invalid", "discord.com": "localhost"})
+        node = self.start_node(*shlex.split(line)[2:], "--hook-timeout", 30, "--hook-connect-timeout", 30)
+        node.put(HOOK, {"endpoint": "https://localhost:1/"})
+        self.assertIn(f"The proxy {proxy} refused".encode(), node.request("POST", f"{HOOK}/test")[1])
+
     def test_only_the_allowed_network_can_be_registered(self):
         line = recipe("guides/web-hooks.md", "Allowed receivers", replace={"10.0.0.0": "127.0.0.0"})
         node = self.start_node(*shlex.split(line, comments=True)[2:])

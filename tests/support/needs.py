@@ -134,6 +134,7 @@ NEEDS = PLAIN_NEEDS | {
     "ruby": _commands("ruby", "ruby"),
     "scp": _commands("openssh-client", "scp"),
     "socat": _commands("socat", "socat"),
+    "tinyproxy": _commands("tinyproxy-bin", "tinyproxy"),
     "unbound": _commands("unbound", "unbound"),
     "victoria-metrics": _commands("victoria-metrics", "victoria-metrics"),
     "zsh": _commands("zsh", "zsh"),

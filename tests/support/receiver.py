@@ -7,6 +7,7 @@ import http.client
 import http.server
 import json
 import queue
+import ssl
 import threading
 import unittest
 from typing import NamedTuple
@@ -23,15 +24,18 @@ class Notification(NamedTuple):
 
 
 class Receiver(http.server.ThreadingHTTPServer):
-    """Runs until the end of the test, and responds with `status` and `text`.
+    """Runs until the end of the test, and responds with `status`, `fields` and `text`.
 
     If the status is None, each response waits until the test puts one into `statuses`.
     """
 
-    def __init__(self, test: unittest.TestCase, status: int | None = 204):
+    def __init__(self, test: unittest.TestCase, status: int | None = 204, tls: ssl.SSLContext | None = None):
         super().__init__(("127.0.0.1", 0), _Handler)
-        self.url = f"http://127.0.0.1:{self.server_port}/"
+        if tls:
+            self.socket = tls.wrap_socket(self.socket, server_side=True)
+        self.url = f"{'https' if tls else 'http'}://127.0.0.1:{self.server_port}/"
         self.status, self.text = status, b""
+        self.fields: dict[str, str] = {}
         self.statuses: queue.Queue[int] = queue.Queue()
         self.notifications: list[Notification] = []  # All of them, in their order
         self._unread: queue.Queue[Notification] = queue.Queue()
@@ -55,6 +59,8 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         self.send_response(self.server.accept(Notification(self.headers, body)))
         self.send_header("Content-Length", str(len(self.server.text)))
+        for name, value in self.server.fields.items():
+            self.send_header(name, value)
         self.end_headers()
         self.wfile.write(self.server.text)
 

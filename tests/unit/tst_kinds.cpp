@@ -47,7 +47,7 @@ std::vector<ResourcePath> allPaths()
     for (size_t i = 0; i < paths.size(); ++i) {
         const ResourcePath path = paths[i];
         if (path.traits().member)
-            paths.push_back(*path.member("x"));
+            paths.push_back(*path.member(path.kind() == Kind::AllPrefixHooks ? "app.x" : "x"));
         if (path.traits().hasHooks)
             paths.push_back(path.hooks());
         for (const KindTraits &traits : resourceKinds) {
@@ -75,6 +75,7 @@ QByteArray bodyOf(Kind kind, const QByteArray &more = {})
         {Kind::Application, R"("config": {"b": 1, "a": 2})"},
         {Kind::Host, R"("endpoints": {})"},
         {Kind::Hook, R"("endpoint": "http://127.0.0.1:1/", "secret": ")" + secret + '"'},
+        {Kind::PrefixHook, R"("endpoint": "http://127.0.0.1:1/", "secret": ")" + secret + '"'},
         {Kind::Token, R"("allow": {})"},
         {Kind::Policy, R"("covers": "/app/*", "metric": {"query": "up", "limit": 1})"},
     };
@@ -120,18 +121,18 @@ void TestKinds::everyKindHasAPathThatLeadsBack()
         QCOMPARE(above == path, !path.traits().root.isEmpty());
     }
     QCOMPARE(std::ssize(kinds), std::ranges::count_if(resourceKinds, &KindTraits::isKnown));
-    QCOMPARE(
-        texts.join(' '),
-        "/app /srv /web-hooks /tokens /maintenance /policies /secrets /app/x /srv/x /tokens/x /policies/x /secrets/x "
-        "/app/x/web-hooks /app/x/schema /app/x/rollout /app/x/acknowledgement "
-        "/srv/x/x /srv/x/web-hooks /secrets/x/x /app/x/web-hooks/x "
-        "/app/x/rollout/turns /app/x/rollout/readings /app/x/rollout/proposal /app/x/rollout/reviews "
-        "/srv/x/x/report /srv/x/x/health /srv/x/x/maintenance /srv/x/web-hooks/x /app/x/rollout/reviews/x");
+    QCOMPARE(texts.join(' '),
+             "/app /srv /web-hooks /prefix-hooks /tokens /maintenance /policies /secrets "
+             "/app/x /srv/x /prefix-hooks/app.x /tokens/x /policies/x /secrets/x "
+             "/app/x/web-hooks /app/x/schema /app/x/rollout /app/x/acknowledgement "
+             "/srv/x/x /srv/x/web-hooks /prefix-hooks/app.x/x /secrets/x/x /app/x/web-hooks/x "
+             "/app/x/rollout/turns /app/x/rollout/readings /app/x/rollout/proposal /app/x/rollout/reviews "
+             "/srv/x/x/report /srv/x/x/health /srv/x/x/maintenance /srv/x/web-hooks/x /app/x/rollout/reviews/x");
 }
 
 void TestKinds::whatClientsSeeHasNoSecretAndCanBeWrittenBack()
 {
-    QCOMPARE(recordPaths().size(), size_t(6));
+    QCOMPARE(recordPaths().size(), size_t(7));
     for (const ResourcePath &path : recordPaths()) {
         const RecordPointer record = recordAt(path);
         const QByteArray shown = record->shownBody();

@@ -429,6 +429,26 @@ class OpenNode(ApiTest):
             self.assert_both_refuse("POST", hooks, {"name": "mine"}, hook | {"name": ".."}, hook | {"secret": 1},
                                     hook | {"endpoint": "ftp://127.0.0.1/"}, hook | {"refreshes": 1})
 
+    def test_web_hooks_for_prefixes(self) -> None:
+        receiver = self.start_receiver()
+        path, hook = "/prefix-hooks/app.sh/mine", receiver.hook
+        self.write_and_read(path, hook | {"nesoi_authorization": "Bearer a"}, hook | {"secret": SECRET})
+        self.send(201, "PUT", "/prefix-hooks/app.other/mine", hook)
+        self.read_collection("/prefix-hooks")
+        self.assertIn("Nesoi-Warning", self.send(200, "GET", "/export").fields)
+        receiver.statuses.put(204)
+        self.send(200, "POST", f"{path}/test")
+        self.assertEqual(self.receive(receiver)["event"], "test")
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        self.assertEqual(self.receive(receiver)["uri"], self.node.url + "/app/shop")
+        self.send(409, "POST", f"{path}/test")  # The receiver has not responded yet.
+        receiver.statuses.put(204)
+        eventually("it is delivered", lambda: len(self.send(200, "GET", f"{path}/deliveries").json()) == 2)
+        self.delete(path)
+        self.send(404, "GET", f"{path}/deliveries")
+        self.send(404, "POST", f"{path}/test")
+        self.assert_both_refuse("PUT", path, hook | {"nesoi_authorization": 1})
+
     def test_notifications(self) -> None:
         receiver = self.start_receiver()
         for subject, (path, document) in SUBJECTS.items():

@@ -84,6 +84,8 @@ class EveryRoute(LimitedNodeTest):
         node = self.node
         eventually("there is a leader", lambda: node.get("/cluster")["leader"])
         node.put("/srv/shop/web-hooks/mine", {"endpoint": NOWHERE})
+        for name in "mine", "deleted":
+            node.put(f"/prefix-hooks/app.values/{name}", {"endpoint": NOWHERE})
         node.put("/policies/floors", {"covers": "/srv/held*", "floor": "100%"})
         for name in "shop", "watched", "measured", "reviewed":
             node.put(f"/app/{name}", {"config": 0})

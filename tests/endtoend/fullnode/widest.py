@@ -11,8 +11,9 @@ from .shapes import NOWHERE, VERSION, Request, instance, put, zeros
 
 APP, HOST = "/app/values0", "/srv/shop/v0-0"
 HOOK = "/srv/shop/web-hooks/mine"
+PREFIX_HOOK = "/prefix-hooks/app.values/mine"
 WITH_HISTORY = (APP, f"{APP}/config", "/app/schema0-0/schema", "/app/rolled0-0/rollout", HOST, "/tokens/t0-0",
-                "/app/reviewed/rollout/proposal", "/srv/shop/m0-0/maintenance", HOOK, "/policies/p0-0")
+                "/app/reviewed/rollout/proposal", "/srv/shop/m0-0/maintenance", HOOK, PREFIX_HOOK, "/policies/p0-0")
 MOST = "limit=100000"
 FILES = [("json", zeros(500_000)), ("yaml", zeros(500_000)), ("toml", f"a = {zeros(500_000)}"),
          ("yaml", f"a: &a {zeros(500)}\nb: [{'*a,' * 500} 1]\n"), ("text", "x" * 1_000_000), ("json", zeros(60_000))]
@@ -50,6 +51,8 @@ def never_refused(versions: dict[str, str]) -> dict[str, list[Request]]:
         "GET /instances": get("/instances?path=/srv/shop", f"/instances?path={HOST}"),
         "GET /{subject}/web-hooks/{hook}": get(HOOK),
         "GET /{subject}/web-hooks/{hook}/deliveries": get(f"{HOOK}/deliveries"),
+        "GET /prefix-hooks/{prefix}/{hook}": get(PREFIX_HOOK),
+        "GET /prefix-hooks/{prefix}/{hook}/deliveries": get(f"{PREFIX_HOOK}/deliveries"),
         "GET /tokens/{name}": get("/tokens/t0-0"),
         "GET /policies/{name}": get("/policies/p0-0"),
         "GET /secrets/{name}": get("/secrets/s0-0"),
@@ -71,6 +74,7 @@ def never_refused(versions: dict[str, str]) -> dict[str, list[Request]]:
         "DELETE /srv/{name}/{host}/maintenance": [Request("DELETE", "/srv/shop/m0-1/maintenance")],
         "DELETE /{subject}/web-hooks/{hook}": [Request("DELETE", "/app/s0-1/web-hooks/h")],
         "DELETE /tokens/{name}": [Request("DELETE", "/tokens/t0-1")],
+        "DELETE /prefix-hooks/{prefix}/{hook}": [Request("DELETE", "/prefix-hooks/app.values/deleted")],
         "DELETE /policies/{name}": [Request("DELETE", "/policies/p0-1")],
         "DELETE /secrets/{name}/{version}": [Request("DELETE", f"/secrets/s0-1/{versions['/secrets/s0-1']}")],
         "POST /app/{name}/rollout/abort": [Request("POST", "/app/rolled0-1/rollout/abort")],
@@ -84,6 +88,7 @@ def may_be_refused(versions: dict[str, str], backup: bytes) -> dict[str, list[Re
         "GET /srv": get("/srv", "/srv?hosts=false", f"/srv?{MOST}"),
         "GET /maintenance": get("/maintenance"),
         "GET /web-hooks": get("/web-hooks"),
+        "GET /prefix-hooks": get("/prefix-hooks"),
         "GET /{subject}/web-hooks": get("/srv/shop/web-hooks"),
         "GET /tokens": get("/tokens"),
         "GET /policies": get("/policies"),
@@ -136,6 +141,8 @@ def may_be_refused(versions: dict[str, str], backup: bytes) -> dict[str, list[Re
             method="POST", target="/srv/shop/web-hooks")],
         "PUT /{subject}/web-hooks/{hook}": [put(f"{APP}/web-hooks/new", endpoint=NOWHERE, **MANY_VALUES)],
         "POST /{subject}/web-hooks/{hook}/test": [Request("POST", f"{HOOK}/test")],
+        "PUT /prefix-hooks/{prefix}/{hook}": [put("/prefix-hooks/app.values/new", endpoint=NOWHERE, **MANY_VALUES)],
+        "POST /prefix-hooks/{prefix}/{hook}/test": [Request("POST", f"{PREFIX_HOOK}/test")],
         "PUT /tokens/{name}": [put("/tokens/new", allow={"/app": "read"}, **MANY_VALUES)],
         "POST /tokens/{name}/rotate": [Request("POST", "/tokens/t0-2/rotate")],
         "PUT /policies/{name}": [put("/policies/new", covers="/srv/s*", floor="50%")],

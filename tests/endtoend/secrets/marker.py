@@ -85,6 +85,7 @@ class Marker(SecretsTest):
     def plant_marker(self) -> None:
         for subject in SHOP, "/srv/shop":
             self.send("POST", f"{subject}/web-hooks", self.hook)
+        self.send("PUT", "/prefix-hooks/app.sh/mine", self.hook)
         self.command("secret put", "db", "--reason", "first", text=f"{MARKER}-1\n")
         self.command("put", f"{SHOP}/config", "--format", "yaml", text=settings(1))
         self.watch = self.start_client(None, "watch", SHOP, environment=self.environment)
@@ -205,6 +206,9 @@ class Marker(SecretsTest):
         for subject in SHOP, "/srv/shop":
             self.send("PUT", f"{subject}/web-hooks/other", self.hook | {"name": "other"})
             self.send("POST", f"{subject}/web-hooks/other/test")
+        self.send("PUT", "/prefix-hooks/app.sh/other", self.hook | {"name": "other"})
+        self.send("POST", "/prefix-hooks/app.sh/other/test")
+        self.send("DELETE", "/prefix-hooks/app.sh/other")
         self.send("POST", "/import", self.node.get("/export"))
         self.send("POST", "/secret-keys/reencrypt")
 
@@ -256,7 +260,7 @@ class Marker(SecretsTest):
             f"?pin=db:{self.node.get('/secrets/db')['latest']}"], "/history": ["", "?keys=true&rollouts=true"]}
         for route in sorted(path for method, path in ROUTES if method == "GET" and path != "/events"):
             path = route.replace("{name}", names.get(route.split("/")[1], "")).format(
-                host="web1", hook="mine", version="{}", path="{}")
+                host="web1", hook="mine", prefix="app.sh", version="{}", path="{}")
             if path.endswith("/history/{}"):
                 status, body = self.node.request("GET", path.removesuffix("/{}"))
                 endings = [one["etag"].strip('"') for one in json.loads(body) if one["etag"]] if status == 200 else []
