@@ -18,33 +18,29 @@ QString HookProxy::normalizeName(const QString &host)
     return parsed.isValid() && QHostAddress(name).isNull() ? name : QString();
 }
 
-QNetworkProxy HookProxy::toNetworkProxy() const
+QByteArray HookProxy::requestFor(const QString &host, quint16 port) const
 {
-    return {QNetworkProxy::HttpProxy, url.host(), quint16(url.port(80)), url.userName(), url.password()};
-}
-
-QString HookProxy::describe() const
-{
-    return u"The proxy "_s + url.adjusted(QUrl::RemoveUserInfo).authority();
-}
-
-QString HookProxy::describeFailure(QAbstractSocket::SocketError error, const QString &receiver) const
-{
-    switch (error) {
-    case QAbstractSocket::ProxyNotFoundError:
-        return describe() + u" has a name that could not be looked up. Check --hook-proxy."_s;
-    case QAbstractSocket::ProxyConnectionRefusedError:
-        return describe() + u" refused the connection. Check --hook-proxy."_s;
-    case QAbstractSocket::ProxyAuthenticationRequiredError:
-        return describe() + u" needs a valid user and password. Give them in --hook-proxy."_s;
-    case QAbstractSocket::SocketAccessError: // Status 403 or 405
-        return u"%1 forbids connections to %2."_s.arg(describe(), receiver);
-    case QAbstractSocket::NetworkError:
-    case QAbstractSocket::ProxyConnectionTimeoutError:
-        return describe() + u" cannot be reached. Check --hook-proxy."_s;
-    default:
-        return u"%1 could not connect to %2. Its log may say why."_s.arg(describe(), receiver);
+    const QByteArray target = host.toLatin1() + ':' + QByteArray::number(port);
+    QByteArray request = "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\n";
+    if (!url.userInfo().isEmpty()) {
+        const QString credentials = url.userName() + u':' + url.password();
+        request += "Proxy-Authorization: Basic " + credentials.toUtf8().toBase64() + "\r\n";
     }
+    return request + "\r\n";
+}
+
+std::optional<QString> HookProxy::findRefusal(const QByteArray &head, const QString &receiver)
+{
+    const int status = head.startsWith("HTTP/1.") ? head.mid(sizeof "HTTP/1.1", 3).toInt() : 0;
+    if (status / 100 == 2)
+        return std::nullopt;
+    if (status < 100)
+        return u"does not speak HTTP. Check --hook-proxy."_s;
+    if (status == 401 || status == 407)
+        return u"needs a valid user and password (status %1). Give them in --hook-proxy."_s.arg(status);
+    const QString text = status == 403 ? u"forbids connections to %1 (status %2)."_s
+                                       : u"could not connect to %1 (status %2). Its log may say why."_s;
+    return text.arg(receiver, QString::number(status));
 }
 
 } // namespace nesoi

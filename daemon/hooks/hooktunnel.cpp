@@ -44,19 +44,29 @@ void HookTunnel::attach(QTcpSocket *client)
     client->setParent(this);
     m_connectUntil.setRemainingTime(m_settings.connectTimeoutMs);
     m_timer.start(m_settings.connectTimeoutMs);
-    if (m_usesProxy) {
-        m_progress.pendingStep = u"%1 did not open a connection to %2,"_s.arg(m_settings.proxy.describe(), place());
-        createSocket(m_settings.proxy.toNetworkProxy());
-        m_receiver->connectToHost(m_host, m_port);
-        return;
-    }
-    m_progress.pendingStep = u"The name %1 could not be looked up"_s.arg(m_host);
-    if (m_host == "localhost"_L1 || m_host == "localhost."_L1) // Always loopback (RFC 6761, 6.3).
+    const QString host = nextHop();
+    m_progress.pendingStep = u"The name of %1, could not be looked up"_s.arg(place());
+    if (host == "localhost"_L1 || host == "localhost."_L1) // Always loopback (RFC 6761, 6.3).
         connectToAllowed({QHostAddress(QHostAddress::LocalHost), QHostAddress(QHostAddress::LocalHostIPv6)});
-    else if (const QHostAddress literal(m_host); !literal.isNull())
+    else if (const QHostAddress literal(host); !literal.isNull())
         connectToAllowed({literal});
     else // By a slot's name: Qt 6.4 leaks a functor if its object is destroyed before the result arrives.
-        m_lookup = QHostInfo::lookupHost(m_host, this, SLOT(lookedUp(QHostInfo)));
+        m_lookup = QHostInfo::lookupHost(host, this, SLOT(lookedUp(QHostInfo)));
+}
+
+QString HookTunnel::nextHop() const
+{
+    return m_usesProxy ? m_settings.proxy.url.host() : m_host;
+}
+
+quint16 HookTunnel::nextPort() const
+{
+    return m_usesProxy ? static_cast<quint16>(m_settings.proxy.url.port(80)) : m_port;
+}
+
+QString HookTunnel::place() const
+{
+    return (m_usesProxy ? u"the proxy %1, port %2"_s : u"%1, port %2"_s).arg(nextHop(), QString::number(nextPort()));
 }
 
 void HookTunnel::lookedUp(const QHostInfo &info)
@@ -65,8 +75,7 @@ void HookTunnel::lookedUp(const QHostInfo &info)
     if (!m_timer.isActive()) // Too late.
         return;
     if (info.addresses().isEmpty())
-        connectNext(HookResponse::Kind::Unreachable,
-                    u"The name %1 could not be looked up: %2."_s.arg(m_host, info.errorString()));
+        connectNext(HookResponse::Kind::Unreachable, u"%1: %2."_s.arg(m_progress.pendingStep, info.errorString()));
     else
         connectToAllowed(info.addresses());
 }
@@ -75,7 +84,7 @@ void HookTunnel::connectToAllowed(const QList<QHostAddress> &addresses)
 {
     static constexpr qsizetype maxAddresses = 8;
     for (const QHostAddress &address : addresses) {
-        if (m_addresses.size() < maxAddresses && m_settings.policy.allows(address))
+        if (m_addresses.size() < maxAddresses && (m_usesProxy || m_settings.policy.allows(address)))
             m_addresses.append(address);
     }
     connectNext(HookResponse::Kind::Forbidden,
@@ -98,30 +107,41 @@ void HookTunnel::connectNext(HookResponse::Kind kind, const QString &reason)
     }
     m_timer.start(static_cast<int>(m_connectUntil.remainingTime() / m_addresses.size()));
     m_progress.pendingStep = u"The connection to %1, did not open"_s.arg(place());
-    createSocket(QNetworkProxy::NoProxy);
-    m_receiver->connectToHost(m_addresses.takeFirst(), m_port);
-}
-
-void HookTunnel::createSocket(const QNetworkProxy &proxy)
-{
     m_receiver = new QTcpSocket(this);
-    m_receiver->setProxy(proxy);
+    m_receiver->setProxy(QNetworkProxy::NoProxy);
     m_receiver->setReadBufferSize(maxResponseBytes);
-    connect(m_receiver, &QTcpSocket::connected, this, &HookTunnel::connected);
+    connect(m_receiver, &QTcpSocket::connected, this, m_usesProxy ? &HookTunnel::askProxy : &HookTunnel::connected);
     connect(m_receiver, &QTcpSocket::errorOccurred, this, [this](QAbstractSocket::SocketError error) {
         connectNext(HookResponse::Kind::Unreachable, describeFailure(error));
     });
+    m_receiver->connectToHost(m_addresses.takeFirst(), nextPort());
 }
 
-QString HookTunnel::place() const
+void HookTunnel::askProxy()
 {
-    return u"%1, port %2"_s.arg(m_host, QString::number(m_port));
+    m_addresses.clear();
+    m_timer.start(static_cast<int>(m_connectUntil.remainingTime()));
+    m_progress.pendingStep = u"The proxy %1 did not open a connection to %2"_s.arg(nextHop(), m_host);
+    connect(m_receiver, &QTcpSocket::readyRead, this, &HookTunnel::readProxyResponse);
+    m_receiver->write(m_settings.proxy.requestFor(m_host, m_port));
+}
+
+void HookTunnel::readProxyResponse()
+{
+    const QByteArray received = m_receiver->peek(m_receiver->bytesAvailable());
+    const QString receiver = u"%1, port %2"_s.arg(m_host, QString::number(m_port));
+    if (received.size() < qsizetype(sizeof "HTTP/1.1 200"))
+        return;
+    if (const auto refusal = HookProxy::findRefusal(received, receiver)) {
+        connectNext(HookResponse::Kind::Unreachable, u"The proxy %1 %2"_s.arg(nextHop(), *refusal));
+    } else if (const qsizetype end = received.indexOf("\r\n\r\n"); end >= 0) {
+        m_receiver->skip(end + 4);
+        connected();
+    }
 }
 
 QString HookTunnel::describeFailure(QAbstractSocket::SocketError error) const
 {
-    if (m_usesProxy)
-        return m_settings.proxy.describeFailure(error, place());
     switch (error) {
     case QAbstractSocket::ConnectionRefusedError:
         return u"Nothing listens at %1: the connection was refused."_s.arg(place());
@@ -130,6 +150,8 @@ QString HookTunnel::describeFailure(QAbstractSocket::SocketError error) const
         return u"The node cannot open a socket for %1. Check its limit on open files."_s.arg(place());
     case QAbstractSocket::SocketAccessError:
         return u"The node's system forbids connections to %1. Check its firewall."_s.arg(place());
+    case QAbstractSocket::RemoteHostClosedError:
+        return u"The connection to %1, was closed without a response."_s.arg(place());
     default:
         return u"There is no route to %1."_s.arg(place());
     }

@@ -16,7 +16,7 @@ namespace nesoi
 /// One connection through the SocksGuard to one receiver, for one request at a time. It looks up the name, connects to
 /// an address that the policy allows, and passes bytes in both directions. Each request may receive maxResponseBytes.
 /// The sender tells when a request ends, so the limit also holds if the bytes are encrypted. For the receivers of the
-/// HookProxy, it leaves the look-up and the connection to that proxy.
+/// HookProxy, it connects to that proxy instead, and asks it for a tunnel.
 ///
 /// Threads: one, with Qt's event loop.
 class HookTunnel : public QObject
@@ -53,8 +53,11 @@ private:
     Q_SLOT void lookedUp(const QHostInfo &info);
     void connectToAllowed(const QList<QHostAddress> &addresses);
     void connectNext(HookResponse::Kind kind, const QString &reason);
-    void createSocket(const QNetworkProxy &proxy);
-    [[nodiscard]] QString place() const;
+    [[nodiscard]] QString nextHop() const; ///< Returns the host to connect to: the receiver or the proxy.
+    [[nodiscard]] quint16 nextPort() const;
+    [[nodiscard]] QString place() const; ///< Returns these two for a sentence.
+    void askProxy();
+    void readProxyResponse();
     [[nodiscard]] QString describeFailure(QAbstractSocket::SocketError error) const;
     void connected();
     void relay();

@@ -397,7 +397,7 @@ std::optional<StatusEntry> StatusEntry::parse(const QJsonObject &object)
 {
     const auto type = parseStatusType(object[u"type"].toString().toStdString());
     const QByteArray path = object[u"path"].toString().toLatin1();
-    if (!type || !ResourcePath::fromRecordText(path))
+    if (!type || (!ResourcePath::fromRecordText(path) && path != ResourcePath::allHooks().text()))
         return std::nullopt;
     return StatusEntry{*type, path, object[u"details"].toObject(),
                        parseMoment(object[u"since"].toString().toLatin1()).value_or(0),

@@ -101,7 +101,7 @@ class AllowedReceivers(RecipeTest):
             "proxy.example:3128": proxy, "hooks.slack.com": "chat.invalid", "discord.com": "localhost"})
         node = self.start_node(*shlex.split(line)[2:], "--hook-timeout", 30, "--hook-connect-timeout", 30)
         node.put(HOOK, {"endpoint": "https://localhost:1/"})
-        self.assertIn(f"The proxy {proxy} refused".encode(), node.request("POST", f"{HOOK}/test")[1])
+        self.assertIn(b"Nothing listens at the proxy", node.request("POST", f"{HOOK}/test")[1])
 
     def test_only_the_allowed_network_can_be_registered(self):
         line = recipe("guides/web-hooks.md", "Allowed receivers", replace={"10.0.0.0": "127.0.0.0"})

@@ -78,7 +78,6 @@ std::optional<ApiWarning> warnOfSchema(const NodeContext &node, QByteArrayView s
     return skipped ? std::optional(ApiWarning::of("skipped-rules", *skipped)) : std::nullopt;
 }
 
-/// These warnings are advisory, because released nodes have accepted such web-hooks without any.
 ApiWarnings warnOfHook(const Store &store, const Document &hook)
 {
     ApiWarnings warnings;
@@ -91,8 +90,6 @@ ApiWarnings warnOfHook(const Store &store, const Document &hook)
         warnings.push_back(warningOf("hook-headers",
                                      "The web-hook loses its Authorization header. If the receiver needs one, give "
                                      "`nesoi_authorization` again."));
-    for (ApiWarning &warning : warnings)
-        warning.isAdvisory = true;
     return warnings;
 }
 

@@ -3,6 +3,7 @@
 
 """Sends each operation of the API to real nodes. ApiTest.send() checks each exchange against the description."""
 
+import concurrent.futures
 import contextlib
 import gzip
 import http.client
@@ -436,12 +437,14 @@ class OpenNode(ApiTest):
         self.send(201, "PUT", "/prefix-hooks/app.other/mine", hook)
         self.read_collection("/prefix-hooks")
         self.assertIn("Nesoi-Warning", self.send(200, "GET", "/export").fields)
-        receiver.statuses.put(204)
-        self.send(200, "POST", f"{path}/test")
-        self.assertEqual(self.receive(receiver)["event"], "test")
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            test = pool.submit(self.send, 200, "POST", f"{path}/test")
+            self.assertEqual(self.receive(receiver)["event"], "test")
+            self.send(409, "POST", f"{path}/test")  # The receiver has not responded yet.
+            receiver.statuses.put(204)
+            test.result()
         self.send(201, "PUT", "/app/shop", APPLICATION)
         self.assertEqual(self.receive(receiver)["uri"], self.node.url + "/app/shop")
-        self.send(409, "POST", f"{path}/test")  # The receiver has not responded yet.
         receiver.statuses.put(204)
         eventually("it is delivered", lambda: len(self.send(200, "GET", f"{path}/deliveries").json()) == 2)
         self.delete(path)

@@ -55,7 +55,8 @@ class Authorization(ChangeTest):
         self.assertIs(stored["nesoi_authorization"], True)
 
     def test_a_change_of_other_attributes_keeps_it(self):
-        self.expect(0, "edit", HOOK, environment=self.editor(f"""sed -i 's|"name"|"secret": "{SECRET}", &|' "$0" """))
+        shown = json.loads(self.expect(0, "get", HOOK, "--json").stdout)
+        self.expect(0, "put", HOOK, text=json.dumps(shown | {"secret": SECRET}))
         self.node.put(HOOK, self.node.get(HOOK) | {"owner": "ops"})
         self.assertEqual(self.sent_value(), VALUE)
         self.assertIn("webhook-signature", self.receiver.notifications[-1].headers)
@@ -102,6 +103,6 @@ class Authorization(ChangeTest):
             self.assertEqual((status, TOKEN.encode() in body), (400, False), more)
         self.expect(2, "hook", "add", SHOP, "new", "-", "--authorization-file", "-", text=VALUE)
 
-    def test_headers_get_a_warning_that_does_not_fail_strict(self):
+    def test_headers_get_a_warning(self):
         hook = json.dumps({"name": "b", "endpoint": self.receiver.url, "headers": {"Authorization": "Bearer abc"}})
-        self.assertIn("never sent", self.expect(0, "put", f"{SHOP}/web-hooks/b", "--strict", text=hook).stderr)
+        self.assertIn("never sent", self.expect(0, "put", f"{SHOP}/web-hooks/b", text=hook).stderr)

@@ -73,7 +73,7 @@ class Prefixes(PrefixTest):
         for name in [PROD, "team"], [HOOK]:
             self.expect(0, "hook", "test", *name)
         self.assertEqual(self.receiver.notifications[0].json()["uri"], f"{self.node.url}/app?prefix=prod-")
-        self.expect(0, "edit", HOOK, environment=self.editor("""sed -i 's|/",|/new",|' "$0" """))
+        self.expect(0, "put", HOOK, text=self.expect(0, "get", HOOK).stdout.replace('/",', '/new",'))
         self.assertEqual(self.node.get(HOOK)["endpoint"], self.receiver.url + "new")
         self.expect(0, "hook", "delete", PROD, "team")
         self.change("prod-shop")
@@ -94,7 +94,8 @@ class Prefixes(PrefixTest):
         self.receiver.status = 500
         self.add()
         self.change("prod-a", "prod-b")
-        eventually("the status knows", lambda: "hook list /web-hooks" in json.dumps(self.node.get("/status")), LIMIT)
+        eventually("the status knows", lambda: self.node.get("/status")["entries"], LIMIT)
+        self.assertIn("hook list /web-hooks", self.call(self.node, "status").stdout)
         self.assertRegex(self.expect(0, "hook", "list").stdout, "retrying .*status 500")
         self.assertNotIn("prefix-hooks", json.dumps(self.node.get("/status")))
         self.receiver = Receiver(self)
@@ -176,5 +177,6 @@ class PrefixesWithTokens(PolicyTest):
         self.assertNotIn("hunter2", self.run_as("admin", 0, "hook", "list", "--json", "--show-secrets").stdout)
         self.run_as("admin", 0, "hook", "test", *arguments)
         self.assertIn("/app/sh*", chat.await_next().json()["text"])
+        self.report("web1")
         self.propose()
         self.assertIn(f"nesoi approve {SHOP}", chat.await_next().json()["text"])
