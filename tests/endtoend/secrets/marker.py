@@ -85,7 +85,6 @@ class Marker(SecretsTest):
     def plant_marker(self) -> None:
         for subject in SHOP, "/srv/shop":
             self.send("POST", f"{subject}/web-hooks", self.hook)
-        self.send("PUT", "/prefix-hooks/app.sh/mine", self.hook)
         self.command("secret put", "db", "--reason", "first", text=f"{MARKER}-1\n")
         self.command("put", f"{SHOP}/config", "--format", "yaml", text=settings(1))
         self.watch = self.start_client(None, "watch", SHOP, environment=self.environment)
@@ -206,7 +205,8 @@ class Marker(SecretsTest):
         for subject in SHOP, "/srv/shop":
             self.send("PUT", f"{subject}/web-hooks/other", self.hook | {"name": "other"})
             self.send("POST", f"{subject}/web-hooks/other/test")
-        self.send("PUT", "/prefix-hooks/app.sh/other", self.hook | {"name": "other"})
+        for name in "mine", "other":
+            self.send("PUT", f"/prefix-hooks/app.sh/{name}", self.hook | {"name": name})
         self.send("POST", "/prefix-hooks/app.sh/other/test")
         self.send("DELETE", "/prefix-hooks/app.sh/other")
         self.send("POST", "/import", self.node.get("/export"))
