@@ -104,6 +104,56 @@ private Q_SLOTS:
             QVERIFY2(!isSecretName(name), name);
     }
 
+    void aProductIsNoSecretBecauseOfItsEnding()
+    {
+        for (const char *name : {"valkey", "VALKEY_HOST", "spring.data.valkey.port", "keycloak", "turnkey", "hotkey",
+                                 "hotkeys", "chaosmonkey", "misskey", "multipass", "lowpass"})
+            QVERIFY2(!isSecretName(name), name);
+        for (const char *name : {"VALKEY_PASSWORD", "valkey.key", "valkeypass", "approvalkey", "returnkey", "TURN_KEY",
+                                 "commonkey", "snapshotkey", "dbpassword", "primaryauth"})
+            QVERIFY2(isSecretName(name), name);
+    }
+
+    void imagesAndHostsAreNoSettings()
+    {
+        const std::string digest = "@sha256:" + std::string(64, 'a');
+        for (const std::string &text : std::vector<std::string>{
+                 "valkey/valkey:8.0", "valkey:6379,valkey-2:6379", "quay.io/keycloak/keycloak:26.0",
+                 "ghcr.io/external-secrets/external-secrets:v0.9.1", "FROM example/auth:2 AS build",
+                 "image: \"example/password-reset:1.4.2-alpine\"", "example/token:latest", "token-service:8080",
+                 "token-service:1.2", "server auth:8080 weight=2;", "secrets.example.com:5000/shop:1.2",
+                 "shop:1.2" + digest, "sealed-secrets" + digest, "key:3f9c2ab" + digest, "docker://shop" + digest})
+            QCOMPARE(masked(text.c_str()), text.c_str());
+        for (const char *text : {"password:1234",
+                                 "password:8080",
+                                 "password:1.2",
+                                 "dbpassword:1234",
+                                 "apikey:1234",
+                                 "api-key:8080",
+                                 "token:8080",
+                                 "secret:v1",
+                                 "auth:1234",
+                                 "auth:8080x",
+                                 "password-server:1234",
+                                 "db.password.local:1234",
+                                 "TOKEN_SERVICE:1234",
+                                 "token-service: 1234",
+                                 "token-service=1234",
+                                 "token-service:123456",
+                                 "token-service:80!x",
+                                 "prod/apikey:1234",
+                                 "--token-server:1234",
+                                 "org/secret:hunter2",
+                                 "user:pass@host",
+                                 "valkey:1234@host",
+                                 "valkey://:1234@valkey:6379",
+                                 "user:pw@sha256:12"})
+            QVERIFY2(masked(text).contains("***"), text);
+        QCOMPARE(masked(("https://u:x@h/shop:1" + digest).c_str()), ("https://u:***@h/shop:1" + digest).c_str());
+        QCOMPARE(masked("run example/auth:1.2 --token x"), "run example/auth:1.2 --token ***");
+        QCOMPARE(masked("valkey-cli -h valkey -a x ping"), "valkey-cli -h valkey -a *** ping");
+    }
+
     void referencesToSecretsStayVisible()
     {
         QCOMPARE(differences("password: hunter2", "password: nesoi-secret(db)"), "password: *** > 'nesoi-secret(db)'");

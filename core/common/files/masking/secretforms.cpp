@@ -216,7 +216,7 @@ std::string maskPasswordsOfCommands(std::string_view line)
     const auto mentions = [line](std::string_view word) { return line.contains(word); };
     const bool isCurl = mentions("curl ");
     const bool isMysql = mentions("mysql") || mentions("mariadb");
-    const bool isRedis = mentions("redis-cli ");
+    const bool isRedis = mentions("redis-cli ") || mentions("redis-benchmark ") || mentions("valkey");
     const bool isAcl = line.substr(std::min(line.find_first_not_of(" \t#"), line.size())).starts_with("user ")
         || mentions("SETUSER ");
     std::string masked;

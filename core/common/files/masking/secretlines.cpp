@@ -3,6 +3,7 @@
 
 #include "common/files/masking/secretlines.h"
 
+#include "common/files/masking/imagesandhosts.h"
 #include "common/files/masking/secretforms.h"
 #include "common/files/masking/secrets.h"
 #include "common/values/secretreferences.h"
@@ -38,9 +39,15 @@ bool isSecretWord(std::string_view word)
     const auto endsWithOneOf = [word](WordList endings) {
         return std::ranges::any_of(endings, [word](std::string_view end) { return word.ends_with(end); });
     };
-    return isListed(word, {"psk", "salt", "pepper", "creds", "bearer", "authorization", "masterauth"})
-        || (endsWithOneOf({"key", "token", "pass", "pwd", "pw"})
-            && !endsWithOneOf({"monkey", "donkey", "hockey", "hotkey", "turkey", "bypass", "compass"}));
+    // Most of these count only as whole words, because "approvalkey" and "returnkey" end like two of them.
+    const bool isOrdinary
+        = isListed(word,
+                   {"bandpass", "highpass", "jockey", "lackey", "lowpass", "mickey", "misskey", "multipass", "overpass",
+                    "sharkey", "smokey", "sparkey", "surpass", "trespass", "turnkey", "underpass", "valkey", "whiskey"})
+        || (endsWithOneOf({"monkey", "donkey", "hockey", "hotkey", "turkey", "bypass", "compass"})
+            && !endsWithOneOf({"commonkey", "daemonkey", "shotkey"}));
+    return isListed(word, {"psk", "salt", "pepper", "creds", "bearer", "authorization", "masterauth", "primaryauth"})
+        || (endsWithOneOf({"key", "token", "pass", "pwd", "pw"}) && !isOrdinary);
 }
 
 /// Returns the first word of a line with the blank after it. If the word ends within the password of a URL, it goes on
@@ -68,7 +75,9 @@ std::string maskUserInfo(std::string_view line)
     while (line.size() > tail) {
         const std::string_view word = firstWordWithUserInfo(line);
         line.remove_prefix(word.size());
-        const std::size_t at = word.rfind('@'); // People do not escape the @ and / of a password.
+        std::size_t at = word.rfind('@'); // People do not escape the @ and / of a password.
+        if (at != std::string_view::npos && beginsWithDigest(word.substr(at)))
+            at = word.substr(0, at).rfind('@');
         const std::size_t slashes = word.substr(0, at).find("://");
         const std::size_t user = slashes == std::string_view::npos ? 0 : slashes + 3;
         const std::size_t colon = word.find(':', user);
@@ -195,7 +204,7 @@ std::size_t endOfSecretName(std::string_view line)
         const std::string_view name = line.substr(begin, end - begin);
         const bool isHost = line.substr(0, begin).ends_with("://") && !line.substr(end).starts_with('=');
         if (!isHost && !line.substr(end).starts_with('/') && name != "proxy_pass" && isSecretNameOfText(name)
-            && !isInPasswordOfUrl(line, begin))
+            && !isInPasswordOfUrl(line, begin) && !namesImageOrHost(line.substr(0, begin), name, line.substr(end)))
             return end;
     }
 }
