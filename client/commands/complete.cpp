@@ -63,6 +63,7 @@ private:
     std::vector<Option> m_options; ///< The general ones, and those of the command
     const Option *m_pending = nullptr; ///< The next word is the value of this option.
     std::size_t m_arguments = 0; ///< The number of arguments so far
+    bool m_hasDashes = false; ///< "--" has ended the options.
 };
 
 const Option *Completer::findOption(const std::string &name) const
@@ -85,7 +86,9 @@ void Completer::read(const std::string &word)
 {
     if (m_pending != nullptr) {
         keepValue(*std::exchange(m_pending, nullptr), word);
-    } else if (word.starts_with("--")) {
+    } else if (word == "--" && !m_hasDashes) {
+        m_hasDashes = true;
+    } else if (word.starts_with("--") && !m_hasDashes) {
         const std::size_t sign = word.find('=');
         const Option *option = findOption(word.substr(0, sign));
         if (option != nullptr && sign != std::string::npos)
@@ -174,16 +177,16 @@ std::vector<std::string> Completer::offerValues(const Completion &completion, co
 
 std::vector<std::string> Completer::complete(const std::vector<std::string> &words, std::size_t index)
 {
-    const auto dashes = static_cast<std::size_t>(std::ranges::find(words, "--") - words.begin());
-    if (dashes < index)
-        return {"program " + std::to_string(dashes + 1)};
-    for (std::size_t before = 1; before < index; ++before)
+    for (std::size_t before = 1; before < index; ++before) {
+        if (words[before] == "--" && (!hasCommand() || !m_command->program.empty()))
+            return {"program " + std::to_string(before + 1)};
         read(words[before]);
+    }
 
     const std::string word = index < words.size() ? words[index] : "";
     std::string kept; // The part of the word before the value
     const Option *option = std::exchange(m_pending, nullptr);
-    bool offersOptions = option == nullptr && word.starts_with('-');
+    bool offersOptions = option == nullptr && word.starts_with('-') && !m_hasDashes;
     if (const std::size_t sign = word.find('='); offersOptions && sign != std::string::npos) {
         option = findOption(word.substr(0, sign));
         kept = word.substr(0, sign + 1);
@@ -192,6 +195,8 @@ std::vector<std::string> Completer::complete(const std::vector<std::string> &wor
         option = nextArgument();
         offersOptions = option == nullptr;
     }
+    if (offersOptions && m_hasDashes)
+        return {"words"};
     const Completion completion = option != nullptr ? option->completion : Completion{Completion::Kind::Commands};
     const std::string value = word.substr(kept.size());
     if (completion.kind == Completion::Kind::Files || (completion.hasFileAfterSign && value.contains('=')))

@@ -147,6 +147,29 @@ void parseWordsBeforeFile(CLI::App &app, const std::vector<std::string> &words, 
     }
 }
 
+/// Returns whether the words select a command that takes no program, and do not end before the value of an option.
+bool awaitsArguments(const CommandLine &line, CLI::App &app, const std::vector<std::string> &words)
+{
+    try {
+        parseWords(app, words);
+    } catch (const CLI::ParseError &error) { // The real parse reports it, unless the arguments were missing.
+        if (dynamic_cast<const CLI::ArgumentMismatch *>(&error) != nullptr)
+            return false;
+    }
+    const Command *command = line.find(selectedName(&app));
+    return command != nullptr && command->program.empty();
+}
+
+/// Returns the message of the parser, without the marks of the words after "--".
+std::string describeParseError(const CLI::ParseError &error, std::vector<std::string> unexpected)
+{
+    std::size_t marks = 0;
+    for (std::string &word : unexpected)
+        marks += std::erase(word, '\0');
+    return marks > 0 && dynamic_cast<const CLI::ExtrasError *>(&error) != nullptr ? CLI::ExtrasError(unexpected).what()
+                                                                                  : error.what();
+}
+
 /// Returns the names of the options in the parsed words.
 std::set<std::string> givenOptions(const CLI::App *app)
 {
@@ -175,6 +198,9 @@ std::string adviceForUsage(const Command *command, const std::vector<Option> &ge
         = hintForOption(unexpected, command != nullptr ? joinOptions({command->options, general}) : general);
     if (command != nullptr && unexpected.size() == 1 && !unexpected.front().starts_with('-'))
         hint = hintForPhrase(command->name + " PATH KEY");
+    const auto hasOneHyphen = [](const std::string &word) { return word.starts_with('-') && !word.starts_with("--"); };
+    if (hint.empty() && command != nullptr && command->program.empty() && std::ranges::any_of(unexpected, hasOneHyphen))
+        hint = "If an argument begins with a hyphen, write -- before it.";
     return (hint.empty() ? "" : hint + ' ')
         + (command != nullptr ? "`nesoi " + command->name + " --help` lists the arguments and options."
                               : "`nesoi --help` lists the commands and options.");
@@ -200,6 +226,8 @@ std::string convertValue(const Option &option, std::string &value)
 {
     if (value.ends_with('\0')) // See protectBrackets().
         value.pop_back();
+    if (value.starts_with('\0')) // See CommandLine::parse().
+        value.erase(0, 1);
     const std::string given = value;
     if (option.refusesEmptyValue && value.empty())
         return "The value is empty";
@@ -220,7 +248,7 @@ std::string convertValue(const Option &option, std::string &value)
 std::optional<int> CommandLine::parse(std::vector<std::string> words)
 {
     exitIfOutOfMemory(Failure);
-    // The words after "--" belong to another program, so they are not parsed.
+    // The words after "--" are no options. They are another program, or else the remaining arguments.
     if (const auto dashes = std::ranges::find(words, "--"); dashes != words.end()) {
         m_common.hasDashes = true;
         m_common.program.assign(dashes + 1, words.end());
@@ -235,6 +263,11 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
     app.set_version_flag("--version", std::string("nesoi ") + buildVersion());
     addOptions(app, general);
     addCommands(app, m_commands);
+    if (m_common.hasDashes && awaitsArguments(*this, app, words)) {
+        // A NUL marks them, because CLI11 ignores "--" after the first value of a list.
+        for (const std::string &word : std::exchange(m_common.program, {}))
+            words.push_back('\0' + word);
+    }
     std::optional<OptionsFile> file;
     try {
         parseWordsBeforeFile(app, words, m_common);
@@ -260,7 +293,8 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
         else if (selected != nullptr && !selected->unexpectedWordsMessage.empty() && app.remaining_size(true) > 0)
             log(selected->unexpectedWordsMessage);
         else
-            log(error.what() + (". " + adviceForUsage(selected, general, app.remaining(true))));
+            log(describeParseError(error, app.remaining(true)) + ". "
+                + adviceForUsage(selected, general, app.remaining(true)));
         logHintForArgument(selected, words);
         return WrongUsage;
     }
@@ -290,15 +324,6 @@ std::optional<Error> CommandLine::check()
 {
     if (m_chosen->isGroup())
         return Error{describeGroup(*m_chosen)};
-    if (!m_common.program.empty() && m_chosen->program.empty()) {
-        std::vector<std::string> names;
-        for (const Command *command : listedCommands()) {
-            if (!command->program.empty())
-                names.push_back(command->name);
-        }
-        std::ranges::sort(names);
-        return Error{"Only " + listNames(names, " and ") + " accept \"--\" followed by a command."};
-    }
     std::optional<Error> problem = m_chosen->usesNodes ? chooseNodes(m_common) : std::nullopt;
     if (m_chosen->usesNodes && !problem)
         problem = openCredentialFiles(m_common);

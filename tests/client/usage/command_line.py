@@ -32,6 +32,17 @@ class CommandLine(ClientTest):
                 self.assertRegex(result.stdout, rf"\nExamples:\n  # .+\n  \$ nesoi {command}\b")
                 self.assertIn(f"\nnesoi {command} ", everything)
 
+    def test_two_hyphens_end_the_options_of_each_command(self):
+        node = self.start_node()
+        node.put("/app/shop", {"config": {}})
+        options = ["--node", node.url]
+        self.assertEqual(self.call(None, *options, "set", "/app/shop", "a=1", "--", "-b=2", "--c=[3]").returncode, 0)
+        self.assertEqual(node.get("/app/shop")["config"], {"a": 1, "-b": 2, "--c": [3]})
+        self.assertEqual(self.call(None, *options, "get", "--", "/app/shop", "-b").stdout, "2\n")
+        self.assertRegex(self.refusal("members", "--", "--json"), "not expected: --json\\. ")
+        self.assertIn("--token-file", self.refusal("search", "a", "--token-file", "--", "b"))
+        self.assertNotIn("hunter", self.refusal("secret", "put", "db", "--", "hunter"))
+
     def test_an_unknown_command_gets_a_suggestion(self):
         for arguments in (["histroy", "/app"], ["--json", "histroy", "--diff"], ["help", "histroy"]):
             self.assertIn('There is no command "histroy". Did you mean history?', self.refusal(*arguments))

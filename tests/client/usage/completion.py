@@ -73,6 +73,8 @@ class Offers(CompletionTest):
             (["run", "--app", "shop=/et"], ["files"]),
             (["apply", ""], ["folders"]),
             (["run", "--elect", "--", "ls", "-"], ["program 4"]),
+            (["put", "--", "/app/shop", "-"], ["files"]),
+            (["search", "--", "--"], ["words"]),
         ]:
             with self.subTest(words=words):
                 self.expect(lambda: self.offers(*words), expected)
