@@ -128,6 +128,8 @@ void TestSearch::findsText_data()
                                         << "/app/text:1"_ba;
     QTest::newRow("UTF-8") << "q=Gr%C3%BC%C3%9Fe&case=true"_ba
                            << "/app/text:1"_ba;
+    QTest::newRow("other case outside ASCII") << "q=GR%C3%9CSSE"_ba
+                                              << "/app/text:1"_ba;
     QTest::newRow("no wildcards") << "q=db.*example"_ba
                                   << ""_ba;
     QTest::newRow("percent") << "q=100%25"_ba

@@ -104,6 +104,7 @@ class SearchPageTest : public QObject
 private Q_SLOTS:
     void showsTheLinesWithTheText();
     void showsTheLinesOfAFile();
+    void ignoresCaseInEachScript();
     void masksSecretsUntilAsked();
     void searchesAPart();
     void saysThatATokenReadsOnlyAPart();
@@ -157,6 +158,15 @@ void SearchPageTest::showsTheLinesOfAFile()
     QCOMPARE(fixture.rows().last(), u"10: - node7"_s);
     fixture.press(u"9: - node7"_s, Qt::Key_Return);
     QCOMPARE(fixture.opened, (QList<Place>{{pageId::applications, u"/app/a"_s, {u"node7"_s, 9, true}}}));
+}
+
+void SearchPageTest::ignoresCaseInEachScript()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/a/config?format=yaml", "a: Grüße\nb: GRÜSSE\nc: Gruesse\n");
+    QVERIFY(fixture.search(u"grüsse"_s, 1));
+    QCOMPARE(fixture.hits().count(), 2);
 }
 
 void SearchPageTest::masksSecretsUntilAsked()

@@ -4,10 +4,13 @@
 #include "pages/search/texthits.h"
 
 #include "client/jobs/applicationfile.h"
+#include "common/text/textfinder.h"
 #include "editor/text/masking.h"
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
+#include <string_view>
 
 namespace nesoi
 {
@@ -28,6 +31,32 @@ bool hasWordAt(Qt::Edge edge, QByteArrayView text)
     return character.isLetterOrNumber() || character == u'_' || character == u'-';
 }
 
+/// Finds the places of one form of the wanted text, in ascending order.
+class FormPlaces
+{
+public:
+    FormPlaces(const QByteArray &wanted, bool matchCase, const QByteArray &text)
+        : m_finder(wanted.toStdString(), matchCase)
+        , m_text(text.constData(), size_t(text.size()))
+        , m_next(m_finder.find(m_text))
+    {
+    }
+
+    /// Returns the form as the text spells it at this place, or an empty text if it does not begin there.
+    QByteArrayView foundAt(qsizetype at)
+    {
+        if (m_next && m_next->begin < size_t(at))
+            m_next = m_finder.find(m_text, size_t(at));
+        return m_next && m_next->begin == size_t(at) ? QByteArrayView(m_text.substr(m_next->begin, m_next->size))
+                                                     : QByteArrayView();
+    }
+
+private:
+    TextFinder m_finder;
+    std::string_view m_text;
+    std::optional<TextFinder::Place> m_next;
+};
+
 /// Walks through a text character by character. In JSON, an escape sequence is one character.
 struct TextCursor {
     QByteArrayView text;
@@ -46,9 +75,10 @@ struct TextCursor {
     }
 
     /// Moves behind the wanted text if it begins here, and does not end within an escape sequence.
-    bool skip(QByteArrayView wanted, bool wholeWord)
+    bool skip(FormPlaces &form, bool wholeWord)
     {
-        if (!text.sliced(at).startsWith(wanted))
+        const QByteArrayView wanted = form.foundAt(at);
+        if (wanted.isEmpty())
             return false;
         const qsizetype end = at + wanted.size();
         const bool joinsBefore = !followsEscape && hasWordAt(Qt::RightEdge, text.first(at));
@@ -67,11 +97,10 @@ struct TextCursor {
 
 QList<SearchHit> hitsIn(const QByteArray &content, const TextQuery &query, bool isFile)
 {
-    const QByteArray searched = query.matchCase ? content : content.toLower();
-    const QByteArray plain = query.matchCase ? query.text.toUtf8() : query.text.toUtf8().toLower();
-    const QByteArray escaped = escapedForJson(plain);
+    FormPlaces plain(query.text.toUtf8(), query.matchCase, content);
+    FormPlaces escaped(escapedForJson(query.text.toUtf8()), query.matchCase, content);
     QList<SearchHit> hits;
-    for (TextCursor cursor{searched, !isFile}; cursor.at < searched.size();) {
+    for (TextCursor cursor{content, !isFile}; cursor.at < content.size();) {
         const TextCursor begin = cursor;
         const bool isEscaped = cursor.isInString && cursor.skip(escaped, query.wholeWord);
         if (isEscaped || cursor.skip(plain, query.wholeWord))

@@ -18,7 +18,7 @@ struct TextQuery {
 
     QString text;
     QByteArray path{}; ///< Only what is below this path, such as "/app". Empty: everything.
-    bool matchCase = false; ///< If false, ignores the case of ASCII letters.
+    bool matchCase = false; ///< If false, ignores case as TextFinder does.
     bool wholeWord = false; ///< A word consists of letters, digits, "_" and "-", like the parts of a host name.
 
     bool operator==(const TextQuery &) const = default;

@@ -18,6 +18,16 @@ namespace nesoi
     return text[offset] == '\n' || (text[offset] == '\r' && text.substr(offset, 2) != "\r\n");
 }
 
+/// Returns whether a parser may count more lines than the text has line feeds.
+[[nodiscard]] inline bool hasOtherLineBreaks(std::string_view text)
+{
+    for (std::size_t cr = text.find('\r'); cr != std::string_view::npos; cr = text.find('\r', cr + 1)) {
+        if (text.substr(cr, 2) != "\r\n")
+            return true;
+    }
+    return text.contains("\u0085") || text.contains("\u2028") || text.contains("\u2029");
+}
+
 /// Finds the lines of ascending places in a text, in linear time for all of them. LF, CRLF and CR end a line.
 class LineCounter
 {

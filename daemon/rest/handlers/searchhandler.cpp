@@ -109,6 +109,8 @@ void Searches::continueFirst()
         const Search search = std::move(first);
         m_searches.pop_front();
         QByteArray body("{\n");
+        if (search.text.foldsUnicode())
+            body += "  \"folds_unicode\": true,\n";
         if (!isComplete)
             body += "  \"next\": \"" + search.last + "\",\n";
         appendIndented(body.append("  \"resources\": "), toArray(search.found));

@@ -89,14 +89,13 @@ void addPlaceInFolder(QJsonObject &match, QByteArrayView text, qsizetype place)
 } // namespace
 
 TextSearch::TextSearch(const QByteArray &text, bool isCaseSensitive)
-    : m_isCaseSensitive(isCaseSensitive)
+    : m_foldsUnicode(!isCaseSensitive && std::ranges::any_of(text, isUtf8Continuation))
 {
-    const QByteArray plain = isCaseSensitive ? text : text.toLower();
-    const QByteArray escaped = jsonString(plain).sliced(1).chopped(1);
+    const QByteArray escaped = jsonString(text).sliced(1).chopped(1);
     m_size = escaped.size();
-    m_forms.emplace_back(plain);
-    if (escaped != plain)
-        m_forms.emplace_back(escaped);
+    m_forms.emplace_back(text.toStdString(), isCaseSensitive);
+    if (escaped != text)
+        m_forms.emplace_back(escaped.toStdString(), isCaseSensitive);
 }
 
 Result<TextSearch, Problem> TextSearch::of(const Target &target)
@@ -110,27 +109,15 @@ Result<TextSearch, Problem> TextSearch::of(const Target &target)
     return TextSearch(text, *isCaseSensitive);
 }
 
-/// Returns the next place of a form, or the size of the text. It copies only a piece of the text at a time.
-qsizetype TextSearch::find(const QByteArrayMatcher &form, QByteArrayView text, qsizetype from) const
-{
-    constexpr qsizetype maxStep = 64 * 1024;
-    // The steps begin small, because the next match may be near.
-    for (qsizetype step = 256; from < text.size(); from += std::exchange(step, std::min(2 * step, maxStep))) {
-        const QByteArrayView piece = text.sliced(from, std::min(step + m_size, text.size() - from));
-        const qsizetype place = m_isCaseSensitive ? form.indexIn(piece) : form.indexIn(piece.toByteArray().toLower());
-        if (place >= 0)
-            return from + place;
-    }
-    return text.size();
-}
-
 FoundLines TextSearch::findIn(QByteArrayView text) const
 {
     std::vector<qsizetype> places(m_forms.size(), -1); // The next match of each form.
     const auto findNext = [&](qsizetype from) {
         for (size_t i = 0; i < places.size(); ++i) {
-            if (places[i] < from)
-                places[i] = find(m_forms[i], text, from);
+            if (places[i] >= from)
+                continue;
+            const auto place = m_forms[i].find(asStd(text), size_t(from));
+            places[i] = place ? qsizetype(place->begin) : text.size();
         }
         return *std::ranges::min_element(places);
     };

@@ -3,12 +3,12 @@
 
 #pragma once
 
+#include "common/text/textfinder.h"
 #include "http/target.h"
 #include "resource/problem.h"
 #include "result.h"
 
 #include <QByteArray>
-#include <QByteArrayMatcher>
 #include <QJsonArray>
 
 #include <vector>
@@ -22,8 +22,7 @@ struct FoundLines {
     QJsonArray first{}; ///< The first ones, as GET /search shows them.
 };
 
-/// The text that a client of GET /search looks for. Upper and lower case letters of ASCII are equal, unless the client
-/// sends ?case=true.
+/// The text that a client of GET /search looks for. Case is ignored, unless the client sends ?case=true.
 class TextSearch
 {
 public:
@@ -35,15 +34,15 @@ public:
 
     /// text: canonical JSON.
     [[nodiscard]] FoundLines findIn(QByteArrayView text) const;
+    /// Returns whether the text has characters outside ASCII whose case is ignored. Older nodes respect their case.
+    [[nodiscard]] bool foldsUnicode() const { return m_foldsUnicode; }
 
 private:
     TextSearch(const QByteArray &text, bool isCaseSensitive);
 
-    [[nodiscard]] qsizetype find(const QByteArrayMatcher &form, QByteArrayView text, qsizetype from) const;
-
-    bool m_isCaseSensitive;
+    bool m_foldsUnicode;
     qsizetype m_size; ///< Of the longest form.
-    std::vector<QByteArrayMatcher> m_forms; ///< The text as it is, and as JSON escapes it if that differs.
+    std::vector<TextFinder> m_forms; ///< The text as it is, and as JSON escapes it if that differs.
 };
 
 } // namespace nesoi

@@ -164,9 +164,9 @@ class Reviewing(ClientTest):
 
         far = "# \\n\n" * 100 + "db1\n"
         self.store({'a "b".conf': far, "c.conf": entry("[a]\nb=db1\n", "ini")}, {"eu": {"d/e.conf": "a\nb\ndb1 x"}})
-        self.assertEqual(self.hits("db1"), [('a "b".conf, line 101', "", "db1"), ("c.conf, line 2", "", "b=db1"),
+        self.assertEqual(self.hits("db1"), [('a "b".conf, line 101', "", "db1"), ("c.conf, line 2", "a.b", "db1"),
                                             ("for eu, d/e.conf, line 3", "", "db1 x")])
-        self.assertRegex(self.output("search", "db1"), r"/app/web +\(c.conf, line 2\) +b=db1")
+        self.assertRegex(self.output("search", "db1"), r"/app/web +a.b \(c.conf, line 2\) +db1")
         lines = self.node.get("/search?q=db1")["resources"][0]["lines"]
         self.assertEqual([(line["file"], line["file_line"]) for line in lines],
                          [('a "b".conf', 101), ("c.conf", 2), ("d/e.conf", 3)])

@@ -8,6 +8,7 @@
 #include "common/files/formats/parsers.h"
 #include "common/files/masking/secretlines.h"
 #include "common/files/schemas/writeonly.h"
+#include "common/text/linenumbers.h"
 #include "common/text/spelling.h"
 #include "common/values/memberindex.h"
 #include "common/values/secretreferences.h"
@@ -117,16 +118,6 @@ struct FileSecrets {
     SecretKeyNames anchors; ///< Those of the names that count in each line.
     std::map<std::size_t, bool> lines; ///< For each line in which values begin, whether one of them is a secret.
 };
-
-/// Returns whether a parser may count more lines than the text has line feeds.
-bool hasOtherLineBreaks(std::string_view text)
-{
-    for (std::size_t cr = text.find('\r'); cr != std::string_view::npos; cr = text.find('\r', cr + 1)) {
-        if (text.substr(cr, 2) != "\r\n")
-            return true;
-    }
-    return hasPart(text, "\u0085") || hasPart(text, "\u2028") || hasPart(text, "\u2029");
-}
 
 /// Returns a value with the same containers, in which all keys and all other values are masked.
 ConfigValue maskedShape(const ConfigValue &value)
