@@ -131,6 +131,22 @@ void appendFileDifferences(std::vector<std::string> &lines, const FileComparison
         lines.emplace_back("Only comments or layout differ.");
 }
 
+/// Appends all that differs between two files, or only their values if the options say so and both have keys.
+void appendComparison(std::vector<std::string> &lines, const FileComparison &comparison,
+                      const std::optional<ConfigFile> &before, const std::optional<ConfigFile> &after,
+                      const DifferenceOptions &options)
+{
+    const auto hasKeys = [](const std::optional<ConfigFile> &file) {
+        return !file || (file->format != ConfigFormat::Text && parseConfig(file->format, file->text));
+    };
+    appendDifferences(lines, comparison.values);
+    if (options.comparesOnlyValues && hasKeys(before) && hasKeys(after))
+        return;
+    appendDifferences(lines, comparison.lines);
+    if (before && after)
+        appendFileDifferences(lines, comparison, *before, *after);
+}
+
 /// Returns whether appendPatchDifferences() tells all about `for`.
 bool hasOnlyActivePatches(const ConfigValue &document)
 {
@@ -160,10 +176,7 @@ void appendFolderDifferences(std::vector<std::string> &lines, const std::vector<
         const std::size_t first = lines.size();
         if (!before || !after)
             lines.emplace_back(after ? "The file is added." : "The file is removed.");
-        appendDifferences(lines, comparison.values);
-        appendDifferences(lines, comparison.lines);
-        if (before && after)
-            appendFileDifferences(lines, comparison, *before, *after);
+        appendComparison(lines, comparison, before, after, options);
         const std::string prefix = shownPart(path) + ": ";
         for (std::size_t i = first; i < lines.size(); ++i)
             lines[i].insert(0, prefix);
@@ -182,10 +195,7 @@ std::vector<std::string> describeDifferences(const ConfigValue &before, const Co
 
     std::vector<std::string> lines;
     const ConfigComparison comparison = compareConfigs(before, after, !options.showsSecrets, options.schemas);
-    appendDifferences(lines, comparison.files.values);
-    appendDifferences(lines, comparison.files.lines);
-    if (comparison.before && comparison.after)
-        appendFileDifferences(lines, comparison.files, *comparison.before, *comparison.after);
+    appendComparison(lines, comparison.files, comparison.before, comparison.after, options);
     appendFolderDifferences(lines, comparison.folder, (after.find("name") != nullptr ? after : before).at("name").text,
                             options);
     if (comparison.hasContradiction)

@@ -29,6 +29,7 @@ struct DifferenceOptions {
     bool showsSecrets = false; ///< --show-secrets
     std::vector<ConfigValue> schemas{}; ///< Of the application. Values that one of them marks `writeOnly` are secrets.
     std::function<LivePatches()> readLivePatches{}; ///< Optional; it is called only if combinations of patches matter.
+    bool comparesOnlyValues = false; ///< --values-only. The lines of a text are its value.
 };
 
 /// Returns a text for the terminal. If it is long, leaves out the beginning and the end that the other one has, too.

@@ -19,7 +19,19 @@ bool isBlankText(std::string_view text)
     return text.find_first_not_of(" \t\r\n") == std::string_view::npos;
 }
 
+/// Returns whether the application is a text that is not valid in the format of this file's extension.
+bool hasUncheckedText(const std::string &file, const ConfigValue &current)
+{
+    return current.at("config_file").at("format").text == "text"
+        && contradictsExtension(file, current.at("config").text);
+}
+
 } // namespace
+
+bool contradictsExtension(const std::string &file, std::string_view bytes)
+{
+    return !isNamelessFile(file) && namesFormat(file) && !parseConfig(formatOfFileName(file), decodeText(bytes).text);
+}
 
 bool hasUnknownExtension(const std::string &file)
 {
@@ -28,6 +40,10 @@ bool hasUnknownExtension(const std::string &file)
 
 NewFileFormat formatOfNewFile(const std::string &file, std::string_view bytes, const ConfigValue &current)
 {
+    if (hasUncheckedText(file, current) && contradictsExtension(file, bytes))
+        return {ConfigFormat::Text,
+                file + " is not valid " + std::string(formatName(formatOfFileName(file)))
+                    + ", so it stays plain text like the stored file. To avoid this warning, add --format text."};
     if (!isNamelessFile(file) && namesFormat(file))
         return {formatOfFileName(file)};
     // One JSON file must not be taken for the entries of a folder.
@@ -51,7 +67,33 @@ NewFileFormat formatOfNewFile(const std::string &file, std::string_view bytes, c
 
 std::optional<ConfigFormat> evidentFormatOf(const std::string &file, const ConfigValue &current)
 {
-    return hasUnknownExtension(file) ? std::nullopt : std::optional(formatOfNewFile(file, {}, current).format);
+    if (hasUnknownExtension(file) || hasUncheckedText(file, current))
+        return std::nullopt;
+    return formatOfNewFile(file, {}, current).format;
+}
+
+ConfigFormat formatOfComparedFile(const std::string &file, std::string_view bytes, const ConfigValue &current)
+{
+    const std::optional<EffectiveFile> present = effectiveFile(current);
+    if (present
+        && (bytes == present->file.bytes() || checkFormatFit(present->file.format, decodeText(bytes).text).fits))
+        return present->file.format;
+    return formatOfNewFile(file, bytes, current).format;
+}
+
+std::string withPresentFormats(const std::string &folder, const ConfigValue &current)
+{
+    auto files = filesOfFolder(parseJsonOrNull(folder));
+    const auto stored = filesOfFolder(current.at("config"));
+    if (!files || !stored)
+        return folder;
+    for (auto &[path, file] : *files) {
+        const auto present = stored->find(path);
+        if (present != stored->end() && present->second.format != file.format
+            && (present->second.text == file.text || checkFormatFit(present->second.format, file.text).fits))
+            file.format = present->second.format;
+    }
+    return folderOfFiles(*files).text;
 }
 
 std::string keepUncheckedFiles(const std::string &folder, const ConfigValue &current)

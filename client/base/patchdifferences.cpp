@@ -295,7 +295,7 @@ private:
             appendFiles(lines, group, DifferingKeys(own));
         else
             appendDifferences(lines, own);
-        if (isChanged && !m_after.isFolder())
+        if (isChanged && !m_after.isFolder() && !m_options.comparesOnlyValues)
             appendRespellings(lines, group, reached);
         if (isSingle && m_after.patches.find(group.front()) == nullptr)
             lines.emplace_back("the patch is removed");
@@ -307,7 +307,7 @@ private:
                                        ? " can change only together with another patch"
                                        : " stays as it is"));
         }
-        if (isChanged && lines.empty())
+        if (isChanged && lines.empty() && !m_options.comparesOnlyValues)
             lines.emplace_back("the patch differs, but gives the same values");
         return lines;
     }

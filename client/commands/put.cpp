@@ -165,8 +165,8 @@ int putFile(CommonOptions &common, const PutOptions &options)
         body = withJoinedWaves(*body);
     const bool lacksFormat = isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format");
     ConfigValue current;
-    if ((lacksFormat && hasUnknownExtension(file)) || format == ConfigFormat::Folder
-        || (isConfigPath(path) && isEmptyInput(file, *body))) {
+    if ((lacksFormat && (hasUnknownExtension(file) || contradictsExtension(file, *body)))
+        || format == ConfigFormat::Folder || (isConfigPath(path) && isEmptyInput(file, *body))) {
         const std::optional<std::string> document
             = requester.send(commandRequest("GET", "/app/" + nameInPath(path)), true);
         if (!document)

@@ -100,6 +100,57 @@ class Comparing(ChangeTest):
             self.assertRegex(self.expect(1, "diff", version, SHOP).stdout, r'\Apool: 5 → 6\npin: removed "?\*\*\*')
         self.assertIn("has no version", self.expect(2, "diff", f"{SHOP}/history/0000000", SHOP).stderr)
 
+    def test_a_file_is_read_in_the_format_of_the_application(self):
+        for kind, text in (("text", "{{- if .on }}\nport: 80\n{{- end }}\n"), ("text", "port: 80\n"),
+                           ("properties", "port: 80\n")):
+            self.file.write_text(text)
+            self.expect(0, "put", CONFIG, self.file, "--format", kind)
+            result = self.expect(0, "diff", SHOP, self.file)
+            self.assertEqual(result.stdout + result.stderr, "")
+        self.assertIn("from properties to yaml", self.expect(1, "diff", SHOP, self.file, "--format", "yaml").stdout)
+        self.file.write_text("port: 81\n")
+        result = self.expect(1, "diff", SHOP, self.file)
+        self.assertEqual(result.stdout, 'port: "80" → "81"\n')
+        self.assertIn("add --format yaml", result.stderr)
+        self.expect(0, "put", CONFIG, "--format", "json", text='{"port": 80}')
+        self.assertEqual(self.expect(1, "diff", SHOP, self.file).stdout,
+                         "port: 80 → 81\nThe format changes from json to yaml.\n")
+
+    def test_the_files_of_a_folder_keep_their_formats(self):
+        local = self.folder / "web"
+        local.mkdir()
+        (local / "a.yaml").write_text("port: 80\n")
+        self.expect(0, "put", "/app/web/config", local, "--format", "text")
+        for operands in ("/app/web", local), ("/app/web/files/a.yaml", local / "a.yaml"):
+            self.expect(0, "diff", *operands)
+            self.assertIn("from text to yaml", self.expect(1, "diff", *operands, "--format", "yaml").stdout)
+
+    def test_only_a_template_that_is_stored_as_text_stays_unchecked(self):
+        self.file.write_text("{{- if .on }}\nport: 81\n{{- end }}\n")
+        self.expect(0, "put", CONFIG, "--format", "text", text="port: 80\n")
+        self.expect(1, "put", CONFIG, self.file)
+        self.expect(0, "put", CONFIG, "--format", "text", text="{{- if .on }}\nport: 80\n{{- end }}\n")
+        for words in (["put", CONFIG, self.file, "--dry-run"],
+                      ["rollout", SHOP, self.file, "--allow-untested", "--dry-run"], ["put", CONFIG, self.file]):
+            self.assertIn("stays plain text", self.expect(0, *words).stderr)
+        self.assertEqual(self.config(), self.file.read_text())
+        self.file.write_text("port: 82\n")
+        self.expect(0, "put", CONFIG, self.file)
+        self.assertEqual(self.config(), {"port": 82})
+
+    def test_only_the_values_can_be_compared(self):
+        self.expect(0, "put", f"{COPY}/config", "--format", "yaml", text="# New\npin: 'one'\npool: 5\n")
+        self.assertIn("line 1", self.expect(1, "diff", SHOP, COPY).stdout)
+        self.assertEqual(self.expect(0, "diff", SHOP, COPY, "--values-only").stdout, "")
+        self.expect(0, "diff", SHOP, "-", "--format", "toml", "--values-only", text="pin = 'one'\npool = 5")
+        self.expect(0, "set", COPY, "--for", "eu", "pool=7")
+        self.assertEqual(self.expect(1, "diff", SHOP, COPY, "--values-only").stdout, "for eu: pool: 5 → 7\n")
+        self.assertIn("pool: 5 → 6\n", self.expect(1, "diff", COPY, self.file, "--values-only").stdout)
+        self.expect(0, "put", CONFIG, "--format", "text", text="pin: one\npool: 6\n")
+        self.assertIn("line ", self.expect(1, "diff", SHOP, self.file, "--values-only").stdout)
+        for words in [self.folder, "--values-only"], [self.folder, "--format=text"], [SHOP, COPY, "--format=text"]:
+            self.assertIn("need", self.expect(2, "diff", *words).stderr)
+
     def test_an_existing_folder_wins(self):
         folder = self.folder / "git/shop.yaml"
         folder.mkdir(parents=True)
