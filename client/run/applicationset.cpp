@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -133,21 +134,23 @@ void ApplicationSet::write(const Controller::Plan &plan)
 bool ApplicationSet::writeTemplates(bool isStart)
 {
     chooseRenderings(); // A candidate whose own file cannot be written is no longer wanted.
-    bool isWritten = true;
+    std::map<const TemplateFile *, Error> problems;
     for (TemplateFile &file : m_templates) {
         const bool hasChanged = file.hasChanged();
         if (const std::optional<Error> problem = file.apply(isStart)) {
             log(problem->text);
-            isWritten = false;
+            problems[&file] = *problem;
         } else if (hasChanged) {
             m_controller.renderingChanged();
         }
     }
+    const bool isWritten = problems.empty();
     for (ApplicationWatch &watch : m_watches) {
         const SharedOffer wanted = watch.ledger().wanted();
         const auto hasIt = [&wanted](const TemplateFile &file) { return file.has(wanted); };
-        if (std::ranges::any_of(m_templates, [&wanted](const TemplateFile &file) { return file.lacks(wanted); }))
-            watch.ledger().writeFailed();
+        const auto lacksIt = [&wanted](const TemplateFile &file) { return file.lacks(wanted); };
+        if (const auto failed = std::ranges::find_if(m_templates, lacksIt); failed != m_templates.end())
+            watch.ledger().writeFailed(describeWriteFailure(problems[&*failed]));
         else if (!watch.isDelivered() && std::ranges::any_of(m_templates, hasIt))
             watch.write(wanted, isStart);
     }

@@ -99,8 +99,8 @@ public:
     /// toVerify() has passed, or has this failure.
     void verified(const std::optional<RefusedVersion> &failure);
     /// A file with wanted() cannot be written. That refuses a candidate. A late version waits for another turn, and a
-    /// regular one stays wanted.
-    void writeFailed();
+    /// regular one stays wanted. detail: for the report.
+    void writeFailed(std::string detail = "The file cannot be written.");
     /// The first write has failed, and the files still have this. The program may start with it unless it is refused.
     void keepFiles(const SharedOffer &copy);
 
@@ -325,6 +325,7 @@ private:
     // What the files and the program have
     SharedOffer m_original;
     SharedOffer m_unwritable;
+    std::string m_writeFailure; ///< The detail of the last writeFailed()
     const Entry *m_written = nullptr;
     SharedOffer m_writtenOffer; ///< Its entry may have got a new name since.
     const Entry *m_loaded = nullptr;

@@ -15,7 +15,7 @@ std::optional<RefusedVersion> Ledger::refusal() const
 {
     std::optional<RefusedVersion> last;
     if (isUnwritable())
-        last = {HostCause::Write, "The file cannot be written.", m_stored->version()};
+        last = {HostCause::Write, m_writeFailure, m_stored->version()};
     for (const Entry &entry : m_entries) {
         if (isReported(entry) && (!last || last->version <= entry.failure.version))
             last = entry.failure;

@@ -35,10 +35,11 @@ void Ledger::write(const SharedOffer &offer, Time now)
     settle();
 }
 
-void Ledger::writeFailed()
+void Ledger::writeFailed(std::string detail)
 {
+    m_writeFailure = std::move(detail);
     if (const Entry *entry = wantedEntry(); entry->isCandidate())
-        fail(*entry, FailsFinally, {HostCause::Write, "The file cannot be written."});
+        fail(*entry, FailsFinally, {HostCause::Write, m_writeFailure});
     else if (entry->isLate())
         loseTurnUnwritten();
     else if (entry->offer == m_stored)

@@ -3,6 +3,7 @@
 
 #include "run/files/deliveredfile.h"
 #include "base/output.h"
+#include "common/text/encoding.h"
 #include "run/files/writetarget.h"
 
 #include <filesystem>
@@ -420,6 +421,14 @@ std::optional<Error> checkKind(const RunOptions::Application &application, bool 
                      + " is one. Remove the option."};
     const Result<WriteTarget, Error> target = WriteTarget::checked(withoutEndSlash(application.file), true);
     return target ? std::nullopt : std::optional(target.error());
+}
+
+std::string describeWriteFailure(const Error &problem)
+{
+    const std::size_t reason = problem.text.rfind(" cannot be written");
+    return reason == std::string::npos || !isUtf8(problem.text.substr(reason))
+        ? "The file cannot be written. The log of the instance says why."
+        : "The file" + problem.text.substr(reason);
 }
 
 bool wouldKeepEdit(const std::string &path, const std::string &bytes)

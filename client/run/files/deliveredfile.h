@@ -166,6 +166,10 @@ inline SideFile reloadMarkOf(const std::string &path)
 /// Returns whether a start with --keep-edits would leave a file as it is, although it does not have these bytes.
 bool wouldKeepEdit(const std::string &path, const std::string &bytes);
 
+/// Returns what the nodes are told about a failed write: the reason of a problem such as writeProblem(), without its
+/// path. In a folder, the path is a part of the configuration, which not every reader of a host may see.
+std::string describeWriteFailure(const Error &problem);
+
 void warnOfPublicSecret(const std::string &path);
 
 } // namespace nesoi::client

@@ -51,7 +51,7 @@ void Verifier::placeFiles()
             problem = one.file->place(one.bytes);
         if (problem && one.output->verifiesInPlace) { // For other files, the later write reports the problem.
             log(problem->text);
-            m_done(RefusedVersion{HostCause::Write, "The file cannot be written."}, one.output->file);
+            m_done(RefusedVersion{HostCause::Write, describeWriteFailure(*problem)}, one.output->file);
             return;
         }
     }

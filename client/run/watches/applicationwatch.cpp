@@ -361,7 +361,7 @@ bool ApplicationWatch::write(const SharedOffer &offer, bool isStart)
     if (const std::optional<Error> problem = writeFile(offer, isStart)) {
         log(problem->text);
         if (m_ledger.hasChanged())
-            m_ledger.writeFailed();
+            m_ledger.writeFailed(describeWriteFailure(*problem));
         if (offer->isCandidate() && m_ledger.wanted() != offer && !m_ledger.hasChanged())
             m_file.restoreGoodFile(); // A part of the file may be overwritten.
         if (!m_ledger.written() && !offer->isCandidate() && m_file.allowsStartWithLastFile())

@@ -19,6 +19,8 @@ class UnwritableFiles(StartTest):
         self.await_serving(version, "web3")
         for host in broken:
             self.await_refusal(version, "write", host)
+            self.assertIn("The file cannot be written: Not a directory.",
+                          self.node.get(f"/srv/shop/{host}")["refused"]["/app/shop"]["detail"])
             self.assertEqual(self.starts(host), [1])
 
         for host in broken:
