@@ -46,6 +46,11 @@ std::string startOfStrayNote(const std::string &application)
     return application + " left ";
 }
 
+std::string ownerOfNote(const std::string &note)
+{
+    return note.substr(0, note.find(' '));
+}
+
 /// Returns the path in a note that has this start.
 std::optional<std::string> pathInNote(const std::string &note, const std::string &start)
 {
@@ -59,6 +64,12 @@ std::string textOfNote(const std::filesystem::path &note)
 {
     std::error_code error;
     return std::filesystem::read_symlink(note, error);
+}
+
+bool replaceNote(const FolderEntry &note, const std::string &text)
+{
+    const FolderEntry next = note.temporary();
+    return next.remove() && next.makeLink(text) && next.moveTo(note);
 }
 
 } // namespace
@@ -107,8 +118,9 @@ void FolderWriter::load()
             if (const std::optional<std::string> path = pathInNote(note, startOfNote(m_name, hadOriginal)))
                 m_notes[*path] = hadOriginal;
         }
-        if (const std::optional<std::string> path = pathInNote(note, startOfStrayNote(m_name)))
-            m_strayFiles.insert(*path);
+        const std::string owner = ownerOfNote(note);
+        if (const std::optional<std::string> path = pathInNote(note, startOfStrayNote(owner)))
+            m_strayFiles[owner].insert(*path);
     }
 }
 
@@ -140,7 +152,7 @@ void FolderWriter::restoreNotes()
 FolderWriter::StrayFiles FolderWriter::findStrayFiles()
 {
     StrayFiles found;
-    for (const std::string &path : m_strayFiles) {
+    for (const std::string &path : m_strayFiles[m_name]) {
         if (storeEntry(path, ".note").exists()) // The edit is an original for now, and may return.
             continue;
         const FolderEntry entry = m_root.at(path);
@@ -220,7 +232,7 @@ bool FolderWriter::checkOwner(const std::string &path, const ConfigFile &file)
     const std::string note = m_notes.contains(path) ? "" : textOfNote(storeEntry(path, ".note").path());
     if (note.empty())
         return true;
-    const std::string owner = note.substr(0, note.find(' '));
+    const std::string owner = ownerOfNote(note);
     const FolderEntry entry = m_root.at(path);
     const std::string start = entry.path().string() + " cannot be written for /app/" + m_name
         + ": it belongs to another application, /app/" + owner + ". ";
@@ -230,15 +242,20 @@ bool FolderWriter::checkOwner(const std::string &path, const ConfigFile &file)
         || fail(start + "If this folder no longer gets that one, delete the file.");
 }
 
-/// Moves the note of another application to this one, which then also has the original.
+/// Moves the note of another application to this one, which then also has the original. The application was
+/// renamed, so this one also reports the edited files that have left it.
 bool FolderWriter::takeOver(const std::string &path)
 {
     const FolderEntry note = storeEntry(path, ".note");
     if (m_notes.contains(path) || !note.exists())
         return true;
+    for (const std::string &stray : std::exchange(m_strayFiles[ownerOfNote(textOfNote(note.path()))], {})) {
+        if (!replaceNote(storeEntry(stray, ".left"), startOfStrayNote(m_name) + stray))
+            return fail(storeEntry(stray, ".left"));
+        m_strayFiles[m_name].insert(stray);
+    }
     const bool hasOriginal = storeEntry(path, ".original").exists();
-    const FolderEntry next = note.temporary();
-    if (!next.remove() || !next.makeLink(startOfNote(m_name, hasOriginal) + path) || !next.moveTo(note))
+    if (!replaceNote(note, startOfNote(m_name, hasOriginal) + path))
         return fail(note);
     m_notes[path] = hasOriginal;
     return true;
@@ -467,7 +484,7 @@ void FolderWriter::noteStrayFile(const std::string &path)
 {
     const FolderEntry note = storeEntry(path, ".left");
     if (note.remove() && note.makeLink(startOfStrayNote(m_name) + path))
-        m_strayFiles.insert(path);
+        m_strayFiles[m_name].insert(path);
     log(m_root.at(path).path().string() + " is no longer in /app/" + m_name + ". It stays, because it was edited.");
 }
 

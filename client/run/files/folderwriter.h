@@ -101,7 +101,8 @@ private:
     std::string m_bytes; ///< Of the last whole version
     std::vector<FolderContent> m_versions{1}; ///< That version, and then those that may have reached some files
     Notes m_notes;
-    std::set<std::string> m_strayFiles; ///< They may be gone, or taken over again.
+    /// By the names of all applications in the folder. They may be gone, or taken over again.
+    std::map<std::string, std::set<std::string>> m_strayFiles;
     bool m_isMixed = false;
     bool m_isStoreReplaced = false;
     bool m_isUsable = true;

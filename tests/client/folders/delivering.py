@@ -139,6 +139,20 @@ class Changes(FolderTest):
         self.await_stray_file(False)
         self.assertEqual(list(self.conf.glob(".nesoi-folder/*.left")), [])
 
+    def test_an_edited_file_that_has_left_is_still_reported_after_a_renaming(self):
+        self.deliver(ONE)
+        self.shell("printf mine >conf/sites/old.conf")
+        self.deliver(TWO)
+        self.store(TWO, "other")
+        self.start("nesoi run --app other=conf/ --srv shop/web1 --ttl 3 --reload true --check-command true")
+
+        def report() -> str:
+            return self.host().get("nesoi_conditions", {}).get("file-edited", "")
+        eventually("the file is reported", lambda: "has left /app/other" in report())
+        self.shell("rm conf/sites/old.conf")
+        eventually("the report ends", lambda: not report())
+        self.assertEqual(list(self.conf.glob(".nesoi-folder/*.left")), [])
+
     def test_an_edited_file_that_has_left_can_be_kept(self):
         self.deliver(ONE)
         self.shell("printf mine >conf/sites/old.conf")
