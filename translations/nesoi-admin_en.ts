@@ -4430,8 +4430,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No registered instance is affected.</source>
-        <translation>No registered instance is affected.</translation>
+        <source>No registered instance is affected. Only instances that run with --srv are registered.</source>
+        <translation>No registered instance is affected. Only instances that run with --srv are registered.</translation>
     </message>
     <message>
         <source>everything</source>

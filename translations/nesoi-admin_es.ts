@@ -4430,8 +4430,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No registered instance is affected.</source>
-        <translation>Ninguna instancia registrada se ve afectada.</translation>
+        <source>No registered instance is affected. Only instances that run with --srv are registered.</source>
+        <translation>Ninguna instancia registrada se ve afectada. Solo se registran las instancias que se ejecutan con --srv.</translation>
     </message>
     <message>
         <source>everything</source>

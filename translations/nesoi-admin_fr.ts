@@ -4430,8 +4430,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No registered instance is affected.</source>
-        <translation>Aucune instance enregistrée n’est concernée.</translation>
+        <source>No registered instance is affected. Only instances that run with --srv are registered.</source>
+        <translation>Aucune instance enregistrée n’est concernée. Seules les instances lancées avec --srv sont enregistrées.</translation>
     </message>
     <message>
         <source>everything</source>

@@ -4364,8 +4364,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No registered instance is affected.</source>
-        <translation>登録済みのインスタンスへの影響はありません。</translation>
+        <source>No registered instance is affected. Only instances that run with --srv are registered.</source>
+        <translation>登録済みのインスタンスへの影響はありません。登録されるのは --srv を付けて実行したインスタンスだけです。</translation>
     </message>
     <message>
         <source>everything</source>

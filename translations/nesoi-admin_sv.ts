@@ -4430,8 +4430,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No registered instance is affected.</source>
-        <translation>Ingen registrerad instans påverkas.</translation>
+        <source>No registered instance is affected. Only instances that run with --srv are registered.</source>
+        <translation>Ingen registrerad instans påverkas. Endast instanser som körs med --srv är registrerade.</translation>
     </message>
     <message>
         <source>everything</source>

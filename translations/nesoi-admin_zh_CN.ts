@@ -4364,8 +4364,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>No registered instance is affected.</source>
-        <translation>已注册的实例均不受影响。</translation>
+        <source>No registered instance is affected. Only instances that run with --srv are registered.</source>
+        <translation>已注册的实例均不受影响。只有使用 --srv 运行的实例才会注册。</translation>
     </message>
     <message>
         <source>everything</source>

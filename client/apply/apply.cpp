@@ -127,6 +127,7 @@ bool checkDeletions(Nodes &nodes, const Plan &plan, const ApplyOptions &options)
     }
     EventLoop loop;
     std::vector<std::string> risks;
+    std::vector<std::string> unused;
     if (!paths.empty() && plan.sparedApplications == 0 && plan.unreadable.empty())
         risks.push_back("all applications that begin with /app/" + options.plan.prunedPrefix.value_or(""));
     for (const std::string &path : paths) {
@@ -138,7 +139,11 @@ bool checkDeletions(Nodes &nodes, const Plan &plan, const ApplyOptions &options)
         else if (!count.empty() && count != "0")
             risks.push_back((path + ", which has ").append(count)
                             + (count == "1" ? " live instance" : " live instances"));
+        else
+            unused.push_back(path);
     }
+    if (options.prunesOnlyUnused && !unused.empty())
+        log("--prune-unused-only has found no live instance of " + listOf(unused) + ". " + onlySrvNote);
     for (const std::string &risk : risks)
         log("Warning: --prune deletes " + risk + '.');
     const bool isRefused = options.prunesOnlyUnused && !risks.empty();

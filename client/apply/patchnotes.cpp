@@ -7,6 +7,7 @@
 #include "common/files/patches/patches.h"
 #include "common/text/names.h"
 #include "common/text/spelling.h"
+#include "net/affectedinstances.h"
 #include "net/instancelist.h"
 
 #include <map>
@@ -72,7 +73,8 @@ void noteDoubtfulLabels(Nodes &nodes, const PatchLabels &patches, const std::vec
     if (!unused.empty() && (list.doubt.empty() || !ofInstances.empty()))
         log("Note: no registered instance of " + patches.path
             + (unused.size() == 1 ? " has the label or host name " : " has one of the labels or host names ")
-            + listOf(unused) + (list.doubt.empty() ? "." : ", but the list of instances may be incomplete."));
+            + listOf(unused) + (list.doubt.empty() ? ". " : ", but the list of instances may be incomplete. ")
+            + onlySrvNote);
 }
 
 } // namespace nesoi::client

@@ -10,6 +10,7 @@
 #include "common/api/instances/instancestate.h"
 #include "common/text/names.h"
 #include "common/values/jsonsyntax.h"
+#include "net/affectedinstances.h"
 #include "net/historypages.h"
 #include "net/instancelist.h"
 #include "net/refusal.h"
@@ -239,6 +240,8 @@ int runInstancesCommand(CommonOptions &common, const InstancesOptions &options)
         if (options.showsDifferences)
             printAllRunningDifferences(common.nodes, list, options);
     }
+    if (list.count == 0)
+        log(onlySrvNote);
     return judgeInstanceList(common.nodes, list, options.path);
 }
 
@@ -255,7 +258,7 @@ Command makeInstancesCommand(CommonOptions &common)
     Command command;
     command.name = "instances";
     command.synonyms = {"hosts", "ps"};
-    command.summary = "Shows the state and the version of each instance";
+    command.summary = "Shows the state and the version of each instance that runs with --srv";
     Option argument = pathArgument(options->path, "An application, a service or a host. Default: all",
                                    {"/app/*", "/srv/*", "/srv/*/*"});
     argument.synopsis = "[PATH]";

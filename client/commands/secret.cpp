@@ -5,6 +5,7 @@
 #include "commands/common/options.h"
 #include "commands/secretparts.h"
 #include "common/values/secretreferences.h"
+#include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/outcome.h"
 #include "net/refusal.h"
@@ -75,6 +76,8 @@ int destroySecretVersion(CommonOptions &common, const SecretArguments &arguments
     logWarnings(response.warnings);
     if (!common.printsJson)
         printLines({"destroyed version " + arguments.version + " of " + arguments.name});
+    if (!arguments.isForced)
+        log(std::string("No user of this version was found. ") + onlySrvNote);
     return confirmCopies(response, common.nodes) ? Success : Failure;
 }
 
@@ -144,7 +147,8 @@ Command makeSecretDestroyCommand(CommonOptions &common)
              [](const std::string &value) {
                  return isSecretVersionId(value) ? "" : "Use a version that `nesoi secret list NAME` shows";
              }},
-        {"--force", &arguments->isForced, "Destroys it even if an application uses it"},
+        {"--force", &arguments->isForced,
+         "Destroys it even if an application or an instance uses\nit. Only instances that run with --srv are seen"},
         reasonOption(common),
         copiesOption(common),
     };

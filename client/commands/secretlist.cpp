@@ -3,8 +3,10 @@
 
 #include "base/output.h"
 #include "commands/secretparts.h"
+#include "net/affectedinstances.h"
 #include "net/refusal.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <map>
 #include <memory>
@@ -36,6 +38,15 @@ std::string versionOrDash(const ConfigValue &version)
     return version.text.empty() ? "-" : version.text;
 }
 
+/// Prints a table whose fourth column has the users.
+void printWithUsers(const SecretRows &rows)
+{
+    printTable(rows);
+    std::fflush(stdout);
+    if (std::ranges::any_of(rows, [](const auto &row) { return row.at(3) == "-"; }))
+        log(std::string("A \"-\" under USED BY means that no user was found. ") + onlySrvNote);
+}
+
 void printAllSecrets(const ConfigValue &list)
 {
     SecretRows rows{{"SECRET", "LATEST", "VERSIONS", "USED BY"}};
@@ -51,7 +62,7 @@ void printAllSecrets(const ConfigValue &list)
         rows.push_back({secret.at("name").text, versionOrDash(secret.at("latest")),
                         std::to_string(secret.at("versions").children.size()), listSecretUses(uses)});
     }
-    printTable(rows);
+    printWithUsers(rows);
 }
 
 void printSecretVersions(const ConfigValue &secret)
@@ -70,7 +81,7 @@ void printSecretVersions(const ConfigValue &secret)
     }
     for (const auto &[id, users] : uses)
         rows.push_back({id, "destroyed or missing", "-", listSecretUses(users)});
-    printTable(rows);
+    printWithUsers(rows);
     if (countMember(secret, "hidden_uses") > 0)
         log("Applications that the token cannot read also use this secret.");
 }

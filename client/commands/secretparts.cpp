@@ -83,9 +83,9 @@ Option secretNameArgument(std::string &name, bool acceptsApplication)
 {
     return {.synopsis = acceptsApplication ? "[NAME]" : "NAME",
             .target = &name,
-            .help = acceptsApplication
-                ? "The name of a secret, or an application such as\n/app/shop. Default: all secrets"
-                : "The name of the secret",
+            .help = acceptsApplication ? "The name of a secret, or an application such as\n/app/shop. Default: all "
+                                         "secrets. Of the instances that\nuse them, only those with --srv are seen"
+                                       : "The name of the secret",
             .completion = {Completion::Kind::Paths, {"/secrets/*"}, "/secrets/"},
             .refusesEmptyValue = true,
             .check = [&name, acceptsApplication]() -> std::optional<Error> {

@@ -8,6 +8,7 @@
 #include "commands/instances.h"
 #include "common/api/rollouts/rolloutrecord.h"
 #include "common/api/status/statusproblems.h"
+#include "net/affectedinstances.h"
 #include "net/instancelist.h"
 
 #include <algorithm>
@@ -73,9 +74,9 @@ void printStatus(const ConfigValue &status)
     const ConfigValue *instances = status.find("instances");
     const bool isUnused = instances != nullptr && instances->at("total").text == "0";
     if (isUnused && status.find("related") != nullptr)
-        printLines({"No live instance uses this application."});
+        printLines({"No live instance uses this application.", onlySrvNote});
     else if (isUnused)
-        printLines({"No live instance uses this application. If one should, see nesoi status /srv."});
+        printLines({"No live instance uses this application. If one should, see nesoi status /srv.", onlySrvNote});
     else if (instances != nullptr)
         printLines({describeInstanceCounts(*instances)});
     const auto count = [&problems](const std::string &severity) {
@@ -168,8 +169,9 @@ Command makeStatusCommand(CommonOptions &common)
     command.name = "status";
     command.synonyms = {"health", "info"};
     command.summary = "Shows what needs attention, and exits with 1 if something is wrong";
-    Option argument = pathArgument(*path, "Only this part, such as /app/shop, /srv or /cluster",
-                                   {"/app", "/app/*", "/srv", "/srv/*", "/policies", "/tokens", "/cluster"});
+    Option argument = pathArgument(
+        *path, "Only this part, such as /app/shop, /srv or /cluster.\nIt sees only the instances that run with --srv",
+        {"/app", "/app/*", "/srv", "/srv/*", "/policies", "/tokens", "/cluster"});
     argument.synopsis = "[PATH]";
     command.options = {argument};
     command.examples = {

@@ -244,13 +244,15 @@ void AffectedInstances::logPlannedChange(const std::string &path)
 
 void AffectedInstances::logDeletion(const std::string &path)
 {
-    logCount(path, "The deletion of ", " reaches ",
-             ". Instances keep running, but may not start again. To bring it back: nesoi undo "
-                 + applicationOfPath(path));
+    const std::string application = applicationOfPath(path);
+    logCount(path, "The deletion of ", " reaches ", ". Instances keep running, but may not start again.",
+             " To bring it back: nesoi undo " + application);
+    if (!application.empty() && m_doubt.empty() && !std::exchange(m_hasLoggedSrvNote, true))
+        log("No live instance of " + application + " is known. " + onlySrvNote);
 }
 
 void AffectedInstances::logCount(const std::string &path, const std::string &subject, const char *verb,
-                                 const std::string &consequence)
+                                 const std::string &consequence, const std::string &advice)
 {
     const std::string application = applicationOfPath(path);
     if (application.empty())
@@ -258,7 +260,8 @@ void AffectedInstances::logCount(const std::string &path, const std::string &sub
     const auto users = m_users.find(application);
     if (const std::size_t count = users == m_users.end() ? 0 : users->second.hosts.size(); count > 0)
         log(subject + application + verb + (m_doubt.empty() ? "" : "at least ") + std::to_string(count)
-            + (count == 1 ? " live instance" : " live instances") + consequence);
+            + (count == 1 ? " live instance" : " live instances") + consequence
+            + (std::exchange(m_hasLoggedSrvNote, true) ? "" : std::string(" ") + onlySrvNote) + advice);
     if (!m_doubt.empty() && !std::exchange(m_hasLoggedDoubt, true))
         log("The number of affected instances is unknown, because " + m_doubt + '.');
 }

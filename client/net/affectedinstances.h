@@ -14,6 +14,9 @@
 namespace nesoi::client
 {
 
+/// Follows each message that relies on instances. Without --srv, `nesoi run` registers nothing.
+inline constexpr char onlySrvNote[] = "Nesoi sees only the instances that run with --srv.";
+
 /// Finds the live instances of applications, to tell the user how many of them a direct write affects, and how.
 ///
 /// Create it before the write, because instances may exit right after it. It counts for at most two seconds, and asks
@@ -31,7 +34,7 @@ public:
     /// Says so if the write takes turns. This is all that a creation needs, whose name instances may still use.
     void logTurns(const std::string &path, const std::string &etag);
     void logPlannedChange(const std::string &path); ///< For a dry run
-    void logDeletion(const std::string &path);
+    void logDeletion(const std::string &path); ///< Also says so if it has found no instance.
     /// Compat(0.1.0): Names the instances whose `nesoi run` cannot deliver files.
     void warnOfOldHosts(const std::string &path);
 
@@ -61,8 +64,8 @@ private:
     void search(Reader &reader, const std::set<std::string> &applications);
     void readService(Reader &reader, const std::string &service);
     void leaveOutForbiddenHosts(Reader &reader, const std::string &subject);
-    void logCount(const std::string &path, const std::string &subject, const char *verb,
-                  const std::string &consequence);
+    void logCount(const std::string &path, const std::string &subject, const char *verb, const std::string &consequence,
+                  const std::string &advice = {});
     [[nodiscard]] HttpResponse readAsHost(const std::string &application, const std::string &host);
 
     Nodes &m_nodes;
@@ -71,6 +74,7 @@ private:
     std::map<std::string, Users> m_users; ///< By the paths of the applications
     std::string m_doubt; ///< Why instances may be missing; empty if all were found
     bool m_hasLoggedDoubt = false;
+    bool m_hasLoggedSrvNote = false;
 };
 
 } // namespace nesoi::client

@@ -345,7 +345,8 @@ RolloutResult RolloutStarter::follow(const RolloutRecord &state)
 RolloutResult RolloutStarter::follow(const ProposalRecord &proposal)
 {
     if (m_proposesUntested && hasProblemType(m_preview, "no-instances"))
-        log("Warning: no instance of " + m_path + " can try the change, so it will be stored without a rollout.");
+        log("Warning: no instance of " + m_path + " can try the change, so it will be stored without a rollout. "
+            + onlySrvNote);
     ProposalFollower follower(m_follower, proposal);
     if (m_options.returnsAtOnce)
         return {.exitCode = follower.show(),
@@ -479,7 +480,8 @@ RolloutResult RolloutStarter::store()
     if (response.status / 100 != 2)
         return report(response);
     if (!m_nodes.isEmergency)
-        log("Warning: no instance of " + m_path + " could try the change, so it was stored without a rollout.");
+        log("Warning: no instance of " + m_path + " could try the change, so it was stored without a rollout. "
+            + onlySrvNote);
     m_follower.printLine(m_nodes.isEmergency ? "replaced " + m_path : "The change is stored untested.");
     if (m_options.printsJson)
         printBody(response.body);
@@ -615,7 +617,8 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     if (format == ConfigFormat::Folder)
         bytes = keepUncheckedFiles(bytes, before);
     if (!format) {
-        if (const auto refusal = hasUnknownExtension(file) ? checkFileLimits(nodes, application, bytes) : std::nullopt)
+        if (const auto refusal
+            = evidentFormatOf(file, before) ? std::nullopt : checkFileLimits(nodes, application, bytes))
             return reportRefusal(*refusal, options.printsJson);
         const NewFileFormat chosen = formatOfNewFile(file, bytes, before);
         format = chosen.format;

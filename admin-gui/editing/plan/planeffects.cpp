@@ -196,7 +196,9 @@ QString PlanEffects::instancesText(const QList<PlanItem> &items) const
     if (m_hasUnhealthy)
         texts << tr("Unhealthy instances get this change once it is stored. They cannot try it in a rollout.");
     if (hasApplications && (texts.isEmpty() || !m_gap.isEmpty()))
-        texts << (m_gap.isEmpty() ? tr("No registered instance is affected.") : m_gap);
+        texts << (m_gap.isEmpty()
+                      ? tr("No registered instance is affected. Only instances that run with --srv are registered.")
+                      : m_gap);
     return texts.join(u'\n');
 }
 

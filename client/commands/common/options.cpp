@@ -307,7 +307,8 @@ std::vector<Option> rolloutOptions(CommonOptions &common, RolloutOptions &option
          .needs = "--metric",
          .checkValue = checkNumber},
         {"--metric-name TEXT", &options.metricName, "What messages call the metric", {}, "--metric"},
-        {"--allow-untested", &options.allowsUntested, "Stores the change if no live instance can try it"},
+        {"--allow-untested", &options.allowsUntested,
+         "Stores the change if no live instance can try it. Only\nthose that run with --srv can"},
         {.synopsis = "--urgent",
          .target = &options.isUrgent,
          .help = "Skips the approvals, metric and minimum bake time\nof a policy, but no step. Needs --reason",
@@ -392,7 +393,8 @@ std::vector<Option> folderOptions(ApplyOptions &options)
              }},
         {.synopsis = "--prune-unused-only",
          .target = &options.prunesOnlyUnused,
-         .help = "Fails if --prune would delete an application with\nlive instances, or all that have the prefix",
+         .help = "Fails if --prune would delete an application with\nlive instances, or all that have the prefix. It "
+                 "sees\nonly the instances that run with --srv",
          .needs = "--prune"},
         {"--strict", &options.isStrict, "Fails if there is a warning about a file"},
     };

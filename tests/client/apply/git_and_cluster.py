@@ -168,7 +168,7 @@ class Reverting(FolderTest):
         self.assertIn("deletes all applications", self.apply(1, *prune).stderr)
         self.assertEqual(list(self.node.get("/app")), ["shop"])
         self.apply(0)
-        self.admin(1, "diff", self.files, *prune)
+        self.assertRegex(self.admin(1, "diff", self.files, *prune).stderr, "no live instance of /app/shop.* --srv")
         self.node.put("/tokens/ci", {"allow": {"/app": "write"}})
         self.report("web1")
         self.admin(0, "disable", "/srv/shop/web1")

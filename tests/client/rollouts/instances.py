@@ -58,6 +58,17 @@ class Instances(RolloutTest):
         self.report_state("web1", "stopped", "It was told to stop.")
         self.expect(0, "instances", "/srv/shop")
 
+    def test_each_result_about_instances_says_that_they_need_srv(self):
+        for words in ["instances"], ["instances", SHOP, "--json"], ["status", SHOP], ["delete", SHOP]:
+            result = self.expect(0, *words)
+            self.assertEqual((result.stdout + result.stderr).count("--srv"), 1, words)
+        self.node.put(SHOP, {"config": {}})
+        self.report("web1")
+        for words in ["set", SHOP, "a=1", "--dry-run"], ["set", SHOP, "a=1"], ["delete", SHOP]:
+            self.assertRegex(self.expect(0, *words).stderr, r"\A.* 1 live instance.* --srv\..*\n\Z")
+        for command in "instances", "status", "apply", "diff", "rollout", "secret list", "secret destroy":
+            self.assertIn("--srv", self.call(None, "help", *command.split()).stdout, command)
+
     def test_a_typing_error_is_no_good_news(self):
         self.assertEqual(self.expect(0, "instances", SHOP).stdout, "No instance is known.\n")
         self.report("web1")
@@ -244,7 +255,7 @@ class OldPasswords(SecretTest):
                          {SHOP: {"state": "done", "version": self.pin(), "old_value": "in-use"}})
         self.report("web2", version=self.node.get(SHOP)["updated_at"])
         self.admin(0, "set", SHOP, "pool=6")  # An earlier version with the same pin does not matter.
-        self.assert_lists_warn("^$")
+        self.assert_lists_warn(r"\A(.* no user was found.*\n)?\Z")
 
     def test_an_unconfirmed_instance_may_have_it(self):
         self.assertRegex(self.rotate(nesoi_unconfirmed={SHOP: self.base}),

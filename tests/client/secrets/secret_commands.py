@@ -131,8 +131,9 @@ class SecretCommands(SecretTest):
         used = self.store()
         self.use(SHOP)
         unused, _ = self.store(), self.store()
-        self.assertEqual(self.run_as("ci", 0, "secret", "destroy", "db", unused).stdout,
-                         f"destroyed version {unused} of db\n")
+        self.assertIn("--srv", self.admin(0, "secret", "list", "db").stderr)
+        result = self.run_as("ci", 0, "secret", "destroy", "db", unused)
+        self.assertEqual((result.stdout, "--srv" in result.stderr), (f"destroyed version {unused} of db\n", True))
         self.admin(2, "secret", "destroy", "db", "latest")
         self.assertIn("--force", self.admin(1, "secret", "destroy", "db", used).stderr)
         self.admin(0, "secret", "destroy", "db", used, "--force")

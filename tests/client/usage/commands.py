@@ -28,7 +28,9 @@ class Commands(ClientTest):
         file.write_text(text.replace("EUR", "SEK"))
         self.assertEqual(self.expect_success(node, "put", SHOP, file), "replaced /app/shop\n")
         self.assertEqual(node.get(SHOP)["config"], {"currency": "SEK"})
-        self.assertEqual(self.expect_success(node, "delete", SHOP), "deleted /app/shop\n")
+        deleted = self.call(node, "delete", SHOP)
+        self.assertEqual((deleted.returncode, deleted.stdout), (0, "deleted /app/shop\n"))
+        self.assertRegex(deleted.stderr, r"\Anesoi: No live instance of /app/shop is known\..*\n\Z")
         self.assertEqual(node.get("/app"), {})
 
     def test_collections_are_tables(self):

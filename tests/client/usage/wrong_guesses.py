@@ -59,7 +59,7 @@ class WrongGuesses(RolloutTest):
         self.report("us1", "us2", nesoi_sites=1)
         self.assert_hints(0, {"set /app/shop --for eu a=1": "reaches 1 live", "set /app/shop --for us2 a=1": "1 live"})
         self.assertRegex(self.expect(0, "set", SHOP, "--for", "ue", "a=1").stderr,
-                         r"\Anesoi: Note: no registered instance .* ue\.\n\Z")
+                         r"\Anesoi: Note: no registered instance .* ue\. .* --srv\.\n\Z")
 
     def test_the_document_of_an_application_leads_to_copy(self):
         document = self.expect(0, "get", SHOP).stdout
