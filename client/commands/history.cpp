@@ -17,6 +17,7 @@
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <optional>
@@ -30,7 +31,7 @@ namespace
 {
 
 struct HistoryOptions {
-    std::string path; ///< Of one resource, or of all below it
+    std::string path = "/"; ///< Of one resource, or of all below it
     int limit = 20; ///< Upper limit for the number of versions
     bool showsDifferences = false;
     bool showsSecrets = false;
@@ -45,6 +46,7 @@ public:
         : m_common(common)
         , m_options(options)
         , m_isSingle(hasOwnHistory(options.path))
+        , m_isAll(options.path == "/")
     {
     }
 
@@ -64,6 +66,7 @@ private:
     const ResourceChanges &changesOf(const std::string &path);
     std::string summarize(const ConfigValue &entry);
     void logUrgentRollouts(const std::string &since);
+    void logLimitsOfToken();
     int list();
     int search();
     void printAsText(const ConfigValue &entries, const std::string &ifEmpty);
@@ -73,6 +76,7 @@ private:
     CommonOptions &m_common;
     const HistoryOptions &m_options;
     bool m_isSingle; ///< The path names one resource.
+    bool m_isAll; ///< The path covers all resources.
     EventLoop m_loop;
     std::map<std::string, ResourceChanges> m_changes; ///< By path
     std::pair<std::string, ConfigValue> m_lastVersion; ///< Its path and text. The next entry usually needs it again.
@@ -94,6 +98,11 @@ std::string remarksOn(const ConfigValue &entry)
         + (flagMember(entry, "follows_gap") ? " (after a gap)" : "");
 }
 
+bool isOfHost(const ConfigValue &entry)
+{
+    return namesHost(entry.at("path").text);
+}
+
 /// Returns the time, the version and the client.
 std::vector<std::string> originOf(const ConfigValue &entry)
 {
@@ -107,7 +116,7 @@ std::string HistoryCommand::listPath(const std::string &parameters) const
 {
     if (m_isSingle)
         return m_options.path + "/history?" + parameters;
-    return "/history?" + parameters + (m_options.path == "/" ? "" : "&path=" + percentEncoded(m_options.path));
+    return "/history?" + parameters + (m_isAll ? "" : "&path=" + percentEncoded(m_options.path));
 }
 
 /// Returns nothing if the text is not kept, or cannot be read.
@@ -260,7 +269,7 @@ int HistoryCommand::search()
 /// Names the urgent rollouts that have stored no version, because instances may have run their files.
 void HistoryCommand::logUrgentRollouts(const std::string &since)
 {
-    if (!matchesPath(m_options.path, {"/app", "/app/*"}) && m_options.path != "/")
+    if (!matchesPath(m_options.path, {"/app", "/app/*"}) && !m_isAll)
         return;
     const ConfigValue entries
         = parseResponse(get("/history?rollouts=only&path=" + percentEncoded(m_options.path)).body);
@@ -274,9 +283,21 @@ void HistoryCommand::logUrgentRollouts(const std::string &since)
     }
 }
 
+/// Says so if the node leaves out the changes that the token may not read.
+void HistoryCommand::logLimitsOfToken()
+{
+    const ConfigValue index = parseResponse(get("/").body);
+    const ConfigValue &rules = index.at("token").at("allow");
+    const auto isDenial = [](const ConfigValue &rule) { return rule.text == "none"; };
+    if (!rules.children.empty() && (rules.find("/") == nullptr || std::ranges::any_of(rules.children, isDenial)))
+        log("Note: this shows only the changes that your token may read. See: nesoi whoami");
+}
+
 int HistoryCommand::list()
 {
-    const HttpResponse response = get(listPath("limit=" + std::to_string(m_options.limit)));
+    // With `hosts`, the response also tells if a node has not responded.
+    const HttpResponse response
+        = get(listPath("limit=" + std::to_string(m_options.limit) + (m_isAll ? "&hosts=true" : "")));
     if (response.status != 200)
         return reportRefusal(response, m_common.printsJson);
     const ConfigValue entries = parseResponse(response.body);
@@ -289,11 +310,15 @@ int HistoryCommand::list()
     if (!m_common.printsJson && !entries.children.empty())
         logUrgentRollouts(entries.children.back().at("updated_at").text);
     if (response.lacksHistory)
-        log("Warning: some versions are missing, because none of the nodes that responded has them.");
+        log(m_isAll ? incompleteHistoryWarning
+                    : "Warning: some versions are missing, because none of the nodes that responded has them.");
     if (std::cmp_equal(entries.children.size(), m_options.limit)) {
         const std::string oldest = versionName(entries.children.back().at("etag").text).value_or("?");
         if (!parseResponse(get(listPath("limit=1&before=" + oldest)).body).children.empty())
-            log("There are older versions. --limit shows up to 1000.");
+            log("There are older versions. --limit shows up to 1000."
+                + std::string(m_isAll && std::ranges::any_of(entries.children, isOfHost)
+                                  ? " To leave out the changes of hosts, use --no-hosts."
+                                  : ""));
     }
     return Success;
 }
@@ -301,6 +326,8 @@ int HistoryCommand::list()
 int HistoryCommand::run()
 {
     const int code = m_options.filter.isEmpty() ? list() : search();
+    if (code == Success && m_isAll)
+        logLimitsOfToken();
     return m_failure ? logRefusal(*m_failure, "Some changes are therefore shown without details.") : code;
 }
 
@@ -313,8 +340,13 @@ Command makeHistoryCommand(CommonOptions &common)
     command.name = "history";
     command.synonyms = {"audit", "blame", "log", "logs", "versions"};
     command.summary = "Shows who has changed what, when and why";
+    Option path = pathArgument(
+        options->path, "Such as /app/shop, or /app for all applications.\nDefault: all that your token may read",
+        resourcePatterns({"/srv/*"}));
+    path.synopsis = "[PATH]";
+    path.refusesEmptyValue = true;
     command.options = {
-        pathArgument(options->path, "Such as /app/shop, or /app for all applications", resourcePatterns({"/srv/*"})),
+        path,
         {"--diff", &options->showsDifferences, "Shows the values before and after each change"},
         {.synopsis = "--limit N",
          .target = &options->limit,
@@ -324,6 +356,7 @@ Command makeHistoryCommand(CommonOptions &common)
     };
     command.options = joinOptions({command.options, options->filter.options()});
     command.examples = {
+        {"List all that has changed since yesterday", "nesoi history --since yesterday --no-hosts"},
         {"List the latest changes of all applications", "nesoi history /app"},
         {"Find out who has changed a key this week", "nesoi history /app --key pool.max --since 7d"},
         {"Show the last change in full", "nesoi history /app/shop --diff --limit 1"},
@@ -336,7 +369,7 @@ Command makeHistoryCommand(CommonOptions &common)
         return error ? error : normalizeResourcePath("history", options->path);
     };
     command.run = [options, &common]() -> int {
-        if (options->filter.hasAge()) {
+        if (options->filter.dependsOnNow()) {
             const std::optional<std::time_t> now = requestClusterTime(common.nodes);
             if (!now)
                 return NoNode;

@@ -6,6 +6,7 @@
 #include "commands/common/options.h"
 #include "common/files/differences/changedkeys.h"
 #include "common/text/duration.h"
+#include "common/text/spelling.h"
 
 #include <algorithm>
 #include <array>
@@ -25,6 +26,13 @@ std::string printUtcTime(std::time_t time)
     return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S", gmtime_r(&time, &fields))};
 }
 
+/// Returns 0 for a time that begins with "today", and 1 for "yesterday".
+std::optional<int> daysAgoOf(const std::string &time)
+{
+    const std::string day = toLowerCase(time.substr(0, time.find(' ')));
+    return day == "today" ? std::optional(0) : day == "yesterday" ? std::optional(1) : std::nullopt;
+}
+
 std::optional<Error> normalizeTimeOption(const std::string &option, std::string &value, std::optional<std::time_t> now)
 {
     constexpr std::array formats{"%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d"};
@@ -37,16 +45,25 @@ std::optional<Error> normalizeTimeOption(const std::string &option, std::string 
         return std::nullopt;
     }
     std::string text = value.substr(0, value.size() - (value.ends_with('Z') ? 1 : 0));
+    const std::optional<int> daysAgo = daysAgoOf(text);
+    if (daysAgo) {
+        const std::string day = printUtcTime(now.value_or(std::time(nullptr)) - *daysAgo * std::time_t{86'400});
+        text.replace(0, text.find(' '), day.substr(0, day.find(' ')));
+    }
     std::ranges::replace(text, 'T', ' ');
     for (const char *format : formats) {
         std::tm fields{};
         const char *rest = strptime(text.c_str(), format, &fields);
         if (rest != nullptr && *rest == 0 && printUtcTime(timegm(&fields)).starts_with(text)) {
-            value = text;
+            if (now || !daysAgo)
+                value = text;
             return std::nullopt;
         }
     }
-    return wrongValue(option + " needs an age such as 2h or 7d, or a time in UTC as YYYY-MM-DD [HH:MM[:SS]]", value);
+    return wrongValue(option
+                          + " needs an age such as 2h or 7d, or a time in UTC as YYYY-MM-DD [HH:MM[:SS]], in which the "
+                            "day can also be today or yesterday",
+                      value);
 }
 
 } // namespace
@@ -57,7 +74,8 @@ std::vector<Option> HistoryFilter::options()
         {"--key KEY", &key, "Shows only changes of this key, such as pool.max"},
         {"--by NAME", &author, "Shows only changes by this token or address"},
         {"--since TIME", &since,
-         "Shows only changes from this time on: an age such\nas 2h, or YYYY-MM-DD [HH:MM[:SS]] in UTC"},
+         "Shows only changes from this time on: an age such\nas 2h, or a day in UTC with an optional HH:MM[:SS].\n"
+         "The day is YYYY-MM-DD, today or yesterday"},
         {"--until TIME", &until, "Shows only changes up to and including this time"},
     };
     for (Option &option : all)
@@ -72,14 +90,14 @@ std::optional<Error> HistoryFilter::normalize(std::optional<std::time_t> now)
         return error;
     if (auto error = normalizeTimeOption("--until", until, now))
         return error;
-    if (!hasAge() && since.substr(0, until.size()) > until)
+    if (!dependsOnNow() && since.substr(0, until.size()) > until)
         return Error{"--since must not be later than --until."};
     return std::nullopt;
 }
 
-bool HistoryFilter::hasAge() const
+bool HistoryFilter::dependsOnNow() const
 {
-    return parseDuration(since) || parseDuration(until);
+    return parseDuration(since) || parseDuration(until) || daysAgoOf(since) || daysAgoOf(until);
 }
 
 bool HistoryFilter::admits(const ConfigValue &entry) const

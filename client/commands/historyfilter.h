@@ -23,9 +23,9 @@ struct HistoryFilter {
     bool hidesHosts = false;
 
     [[nodiscard]] std::vector<Option> options();
-    /// now: the cluster's time. Without it, ages such as "2h" stay as they are.
+    /// now: the cluster's time. Without it, "2h" and "yesterday" stay as they are.
     [[nodiscard]] std::optional<Error> normalize(std::optional<std::time_t> now);
-    [[nodiscard]] bool hasAge() const;
+    [[nodiscard]] bool dependsOnNow() const;
 
     [[nodiscard]] bool isEmpty() const { return (key + author + since + until).empty() && !hidesHosts; }
     /// Returns whether an entry meets all conditions but `key` and `since`.

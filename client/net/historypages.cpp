@@ -40,8 +40,7 @@ int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string
         if (response.status != 200)
             return logRefusal(response);
         if (response.lacksHistory && !std::exchange(hasWarned, true))
-            log("Warning: the list may be incomplete, because some versions are no longer kept, or a node has not "
-                "responded.");
+            log(incompleteHistoryWarning);
         const ConfigValue page = parseResponse(response.body);
         if (page.type != ConfigValue::Type::Array)
             break;

@@ -15,6 +15,9 @@
 namespace nesoi::client
 {
 
+inline constexpr const char *incompleteHistoryWarning
+    = "Warning: the list may be incomplete, because some versions are no longer kept, or a node has not responded.";
+
 /// Calls a function with each entry of GET /history, the newest first, until it returns false. Logs what is missing or
 /// has failed, and returns the exit code.
 ///
