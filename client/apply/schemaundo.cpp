@@ -41,7 +41,8 @@ bool areOfOneCommand(const ConfigValue &a, const ConfigValue &b)
 
 } // namespace
 
-SchemaUndo::SchemaUndo(Nodes &nodes, std::string application, const HttpResponse &earlier, const SecretPins &pins)
+SchemaUndo::SchemaUndo(Nodes &nodes, std::string application, const HttpResponse &earlier, const SecretPins &pins,
+                       const std::string &firstKept)
     : m_nodes(nodes)
     , m_application(std::move(application))
     , m_path(m_application + "/schema")
@@ -56,7 +57,7 @@ SchemaUndo::SchemaUndo(Nodes &nodes, std::string application, const HttpResponse
     HttpResponse result = check(m_present);
     if (!hasProblemType(result, "schema-violation"))
         return;
-    m_isNeeded = findEarlierSchema(earlier.etag);
+    m_isNeeded = findEarlierSchema(earlier.etag, firstKept);
     if (!m_isNeeded)
         m_refusal = std::move(result);
 }
@@ -71,11 +72,14 @@ HttpResponse SchemaUndo::check(const ConfigValue &schema)
 
 /// Finds the last schema that accepts the version with this ETag. Returns whether each later schema has come with a
 /// change of the application, so that it is a part of what the user wants to undo.
-bool SchemaUndo::findEarlierSchema(const std::string &since)
+bool SchemaUndo::findEarlierSchema(const std::string &since, const std::string &firstKept)
 {
+    const auto isKept = [&firstKept](const ConfigValue &entry) {
+        return !firstKept.empty() && versionName(entry.at("etag").text) >= firstKept;
+    };
     std::vector<ConfigValue> undone = parseResponse(get(m_application + "/history?limit=1000").body).children;
-    std::erase_if(undone, [&since](const ConfigValue &entry) {
-        return versionName(entry.at("etag").text) <= versionName(since);
+    std::erase_if(undone, [&](const ConfigValue &entry) {
+        return versionName(entry.at("etag").text) <= versionName(since) || isKept(entry);
     });
     const std::vector<ConfigValue> entries = parseResponse(get(m_path + "/history").body).children;
     bool isTogether = true;
@@ -94,7 +98,7 @@ bool SchemaUndo::findEarlierSchema(const std::string &since)
         if (replaced.status != 200)
             break;
         schema = parseResponse(replaced.body);
-        isTogether = isTogether && (hasPartner || isSchemaBridge(schema));
+        isTogether = isTogether && !isKept(entry) && (hasPartner || isSchemaBridge(schema));
         if (!isSchemaBridge(schema) && check(schema).status == 200) {
             m_earlier = std::move(schema);
             m_version = version;

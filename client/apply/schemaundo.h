@@ -21,7 +21,9 @@ class SchemaUndo
 {
 public:
     /// Looks for that schema. earlier: has the version of the application. pins: those that its write names.
-    SchemaUndo(Nodes &nodes, std::string application, const HttpResponse &earlier, const SecretPins &pins);
+    /// firstKept: the versionName() from which on changes stay, also those of the schema; empty if none stays.
+    SchemaUndo(Nodes &nodes, std::string application, const HttpResponse &earlier, const SecretPins &pins,
+               const std::string &firstKept);
 
     /// Returns the violations if the present schema refuses the version, and no other one returns with it.
     [[nodiscard]] const std::optional<HttpResponse> &refusal() const { return m_refusal; }
@@ -39,7 +41,7 @@ public:
 private:
     HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_nodes, comparisonRequest(path)); }
     HttpResponse check(const ConfigValue &schema);
-    bool findEarlierSchema(const std::string &since);
+    bool findEarlierSchema(const std::string &since, const std::string &firstKept);
     int write(const ConfigValue &schema);
     [[nodiscard]] std::string command() const;
 

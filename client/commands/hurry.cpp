@@ -68,7 +68,8 @@ std::optional<HttpResponse> chooseEmergencyUndo(Nodes &nodes, const std::string 
     const HttpResponse list
         = sendAndWait(nodes, comparisonRequest(path + "/history?limit=" + std::to_string(comparedVersions)));
     const std::vector<ConfigValue> history = (list.status == 200 ? parseResponse(list.body) : ConfigValue()).children;
-    const bool isUndo = !history.empty() && history.front().at("reason").text.starts_with(undoReasonPrefix);
+    const std::string reason = history.empty() ? "" : history.front().at("reason").text;
+    const bool isUndo = reason.starts_with(undoReasonPrefix) || reason.starts_with(singleUndoReasonPrefix);
     if (!isUndo && !(isWaiting && repeatsEarlierText(nodes, path, history, stored, previous)))
         return previous;
 

@@ -15,6 +15,7 @@ namespace nesoi::client
 {
 
 inline constexpr const char *undoReasonPrefix = "Undo: back to "; ///< Of an undo without --reason
+inline constexpr const char *singleUndoReasonPrefix = "Undo: change "; ///< Of such an undo with --change
 
 /// Returns whether an emergency write of the stored version may give it to further instances.
 bool canBeHurried(Nodes &nodes, const std::string &path, const HttpResponse &stored);

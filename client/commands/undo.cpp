@@ -23,6 +23,8 @@
 #include "net/resourcechanges.h"
 #include "net/watchposition.h"
 #include "rollout/rolloutstart.h"
+#include "undo/laterchanges.h"
+#include "undo/singlechange.h"
 
 #include <memory>
 #include <utility>
@@ -37,6 +39,7 @@ namespace
 struct UndoOptions : ChangeOptions {
     std::string path; ///< Of a resource, which may have been deleted
     std::string version; ///< A short name, a versionName() or a timestamp; empty for the last text that differs
+    std::string change; ///< Like `version`, for the only change that is taken back
 };
 
 std::optional<Error> checkUndo(UndoOptions &options)
@@ -48,17 +51,20 @@ std::optional<Error> checkUndo(UndoOptions &options)
                           options.path);
     if (options.rollsOut && !namesApplication(options.path))
         return wrongValue("--rollout changes only a configuration, so it needs a path such as /app/shop", options.path);
-    if (options.version.empty() || !versionOfTime(options.version).empty())
+    if (!options.version.empty() && !options.change.empty())
+        return Error{"Name either a VERSION to return to, or the one to take back with --change."};
+    std::string &version = options.change.empty() ? options.version : options.change;
+    if (version.empty() || !versionOfTime(version).empty())
         return std::nullopt;
-    const std::optional<std::string> name = versionName(options.version);
+    const std::optional<std::string> name = versionName(version);
     if (!name)
-        return wrongValue("VERSION must be one that `nesoi history` shows, or its exact `updated_at`", options.version);
-    options.version = *name;
+        return wrongValue("VERSION must be one that `nesoi history` shows, or its exact `updated_at`", version);
+    version = *name;
     return std::nullopt;
 }
 
-/// Writes an earlier text of a resource again, unless the resource changes meanwhile. Functions that return an int
-/// return an exit code.
+/// Writes an earlier text of a resource again, or its text without one change, unless the resource changes meanwhile.
+/// Functions that return an int return an exit code.
 class UndoCommand
 {
 public:
@@ -73,7 +79,11 @@ public:
 
 private:
     HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_common.nodes, comparisonRequest(path)); }
+    [[nodiscard]] bool namesVersion() const { return !m_options.version.empty() || !m_options.change.empty(); }
+    int findEarlier(const HttpResponse &current);
+    int mergeEarlier(const HttpResponse &current);
     std::optional<HttpResponse> readEarlier(const HttpResponse &current);
+    [[nodiscard]] std::string defaultReason() const;
     [[nodiscard]] bool hasEarlierText(const ConfigValue &version) const;
     [[nodiscard]] SecretPins earlierPins(const HttpResponse &current) const;
     [[nodiscard]] int reportMissingVersion(bool exists) const;
@@ -92,7 +102,8 @@ private:
     CommonOptions &m_common;
     const UndoOptions &m_options;
     std::string m_path;
-    HttpResponse m_earlier; ///< Has the version that is written again
+    HttpResponse m_earlier; ///< Has the version that is written again, or the merged one
+    std::string m_firstKept; ///< As in SingleUndo
 };
 
 int UndoCommand::run()
@@ -104,38 +115,64 @@ int UndoCommand::run()
         return reportRefusal(current, m_common.printsJson);
     if (!exists && m_options.rollsOut)
         return refuseNewApplication(m_path, "To bring it back, leave out --rollout.");
-    if (exists && m_options.version.empty() && namesApplication(m_path)
-        && (!checkLastRevert() || !checkLastRollout(current)))
+    if (exists && !namesVersion() && namesApplication(m_path) && (!checkLastRevert() || !checkLastRollout(current)))
         return Failure;
-    std::optional<HttpResponse> earlier = readEarlier(current);
-    if (!earlier)
-        return logError("The history of " + m_path + " has no version of " + m_options.version
-                        + ". To list the versions: nesoi history " + m_path);
-    m_earlier = *std::move(earlier);
-    if (m_earlier.status != 200)
-        return reportMissingVersion(exists);
+    if (const int code = m_options.change.empty() ? findEarlier(current) : mergeEarlier(current); code != Success)
+        return code;
     if (exists && current.etag.empty())
         return logUnexpectedResponse("has no ETag");
     const bool mayHurry = exists && m_common.nodes.isEmergency && namesApplication(m_path);
     if (exists && hasEarlierText(parseResponse(current.body))
         && !(mayHurry && canBeHurried(m_common.nodes, m_path, current))) {
+        if (!m_options.change.empty())
+            log(m_path + " has nothing of that change that could be taken back.");
         printBody(m_common.printsJson ? current.body : "Nothing differs.\n");
         return m_options.isDryRun ? checkUnchangedCopies(m_common.nodes)
                                   : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
     }
-    if (mayHurry && m_options.version.empty()) {
+    if (mayHurry && !namesVersion()) {
         std::optional<HttpResponse> meant = chooseEmergencyUndo(m_common.nodes, m_path, current, m_earlier);
         if (!meant)
             return Failure;
         m_earlier = *std::move(meant);
     }
-    if (m_common.nodes.reason.empty()) {
-        const std::optional<std::string> version = shownVersionOfTag(m_earlier.etag);
-        m_common.nodes.reason = version ? undoReasonPrefix + *version : "Undo";
-    }
+    if (m_common.nodes.reason.empty())
+        m_common.nodes.reason = defaultReason();
     if (m_options.rollsOut && !canBeRolledOut(parseResponse(current.body), parseResponse(m_earlier.body)))
         return Failure;
+    if (!m_options.version.empty())
+        logDroppedChanges(m_common.nodes, m_path, m_earlier.etag);
     return undo(current);
+}
+
+int UndoCommand::findEarlier(const HttpResponse &current)
+{
+    std::optional<HttpResponse> earlier = readEarlier(current);
+    if (!earlier)
+        return logError("The history of " + m_path + " has no version of " + m_options.version
+                        + ". To list the versions: nesoi history " + m_path);
+    m_earlier = *std::move(earlier);
+    return m_earlier.status == 200 ? Success : reportMissingVersion(current.status == 200);
+}
+
+int UndoCommand::mergeEarlier(const HttpResponse &current)
+{
+    Result<SingleUndo, int> plan = planSingleUndo(
+        m_common.nodes, {m_path, m_options.change, m_options.showsSecrets, m_common.printsJson}, current);
+    if (!plan)
+        return plan.error();
+    m_earlier = std::move(plan->version);
+    m_firstKept = std::move(plan->firstKept);
+    return Success;
+}
+
+std::string UndoCommand::defaultReason() const
+{
+    const std::string &change = m_options.change;
+    if (!change.empty())
+        return singleUndoReasonPrefix + shownVersionOfTag(change).value_or(shownVersion(change, change));
+    const std::optional<std::string> version = shownVersionOfTag(m_earlier.etag);
+    return version ? undoReasonPrefix + *version : "Undo";
 }
 
 std::optional<HttpResponse> UndoCommand::readEarlier(const HttpResponse &current)
@@ -162,7 +199,7 @@ bool UndoCommand::checkLastRevert()
 
 int UndoCommand::undo(const HttpResponse &current)
 {
-    SchemaUndo schema(m_common.nodes, m_path, m_earlier, earlierPins(current));
+    SchemaUndo schema(m_common.nodes, m_path, m_earlier, earlierPins(current), m_firstKept);
     const bool rollsOut = m_options.rollsOut && !m_options.isDryRun;
     if (!m_common.printsJson && !rollsOut) {
         printLines(
@@ -300,7 +337,8 @@ int UndoCommand::store(const HttpResponse &current)
     }
     if (response.isUnknown) {
         const int code = reportRefusal(response, m_common.printsJson);
-        log("If the undo is stored, a second undo would reverse it.");
+        log(m_options.change.empty() ? "If the undo is stored, a second undo would reverse it."
+                                     : "You can repeat the command, because it takes a change back only once.");
         return code;
     }
     if (response.status / 100 != 2)
@@ -329,13 +367,19 @@ Command makeUndoCommand(CommonOptions &common)
     const auto options = std::make_shared<UndoOptions>();
     Command command;
     command.name = "undo";
-    command.synonyms = {"revert", "rollback"};
-    command.summary = "Stores an earlier version again, even after a deletion";
+    command.synonyms = {"rollback"};
+    command.summary = "Returns to an earlier version, or takes back one change";
     const std::vector<Option> own{
         pathArgument(options->path, "Such as /app/shop", resourcePatterns()),
         {.synopsis = "[VERSION]",
          .target = &options->version,
-         .help = "Its name in the history, such as 3f9c2ab, or its exact\ntimestamp. Default: the previous one",
+         .help = "The version to return to, such as 3f9c2ab, or its exact\ntimestamp. Later changes are dropped. "
+                 "Default: the\n"
+                 "previous one",
+         .refusesEmptyValue = true},
+        {.synopsis = "--change VERSION",
+         .target = &options->change,
+         .help = "Takes back only the change that made this version, and\nkeeps the later ones",
          .refusesEmptyValue = true},
         dryRunOption(options->isDryRun),
     };
@@ -344,16 +388,18 @@ Command makeUndoCommand(CommonOptions &common)
         {"Show what an undo would change", "nesoi undo /app/shop --dry-run"},
         {"Try the previous version in steps", "nesoi undo /app/shop --rollout"},
         {"Return to a version from the history", "nesoi undo /app/shop 3f9c2ab"},
+        {"Take back one change, and keep the later ones", "nesoi undo /app/shop --change 9b41e07"},
         {"Hurry a version that takes turns", "nesoi undo /app/shop 3f9c2ab --emergency --reason outage"},
         {"Undo the last change", "nesoi undo /app/shop --reason \"pool too large\""},
     };
     command.check = [options] { return checkUndo(*options); };
     command.run = [options, &common] {
-        if (isShortVersionName(options->version)) {
-            const Result<std::string, int> version = resolveShortVersion(common.nodes, options->path, options->version);
+        if (std::string &name = options->change.empty() ? options->version : options->change;
+            isShortVersionName(name)) {
+            const Result<std::string, int> version = resolveShortVersion(common.nodes, options->path, name);
             if (!version)
                 return version.error();
-            options->version = *version;
+            name = *version;
         }
         // In a dry run, the check of a rollout must add nothing to the standard output.
         options->printsJson = common.printsJson && !options->isDryRun;

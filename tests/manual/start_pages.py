@@ -73,6 +73,9 @@ class CheatSheet(WalkthroughTest):
         elif "3f9c2ab" in command:
             oldest = re.findall(r" ([0-9a-f]{7}) ", self.enter("nesoi history /app/shop"))[-1]
             self.enter(command.replace("3f9c2ab", oldest))
+        elif "9b41e07" in command:
+            newest = re.findall(r" ([0-9a-f]{7}) ", self.enter("nesoi history /app/shop"))[0]
+            self.enter(command.replace("9b41e07", newest))
         elif command.startswith("nesoi restore "):
             self.enter(f"until {command}; do sleep 0.2; done")  # The first backup is empty, which is an error.
         elif command.startswith("nesoi approve "):

@@ -10,6 +10,7 @@ from support.patience import eventually
 from support.processes import LIMIT, free_port
 from support.recipes import recipe
 from support.situations import SituationTest, addresses, local_addresses, parse_session
+from support.versions import short_name
 
 
 class Commands(SituationTest):
@@ -36,6 +37,15 @@ class Commands(SituationTest):
         history, undone = self.session(recipe("guides/history.md", "History"), is_exact=False)
         self.assertRegex(history, r"TIME \(UTC\) +VERSION +BY +CHANGE +REASON\n.* pool.max +larger pool\n")
         self.assertIn("pool.max: 2000 → 30\nreplaced /app/shop\n", undone)
+
+    def test_nesoi_takes_back_one_change(self):
+        node = self.start_node()
+        self.use([node])
+        versions = [node.put("/app/shop", {"config": {"log": log, "port": port}})["updated_at"]
+                    for log, port in (("info", 8080), ("debug", 8080), ("debug", 9090))]
+        text = recipe("guides/history.md", "Take back one change", replace={"2ef178f": short_name(versions[1])})
+        self.assertIn('log: "debug" → "info"\nreplaced /app/shop\n', self.session(text, is_exact=False)[1])
+        self.assertEqual(node.get("/app/shop")["config"], {"log": "info", "port": 9090})
 
     def test_nesoi_applies_a_folder(self):
         self.use([self.start_node()])

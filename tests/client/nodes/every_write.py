@@ -338,6 +338,15 @@ class Scenarios(ClientTest):
                      is_stored=lambda: self.has_text() and len(self.node.get(f"{self.app}/history")) == 3)
 
     @scenario("undo")
+    def take_back_one_change(self):
+        self.store(NEW)
+        change = self.store(OLD)
+        self.store(OLD + "port: 80\n")
+        self.attempt(self.app, "--change", change, says=f"replaced {self.app}",
+                     is_stored=lambda: self.has_text(NEW + "port: 80\n")
+                     and len(self.node.get(f"{self.app}/history")) == 4)
+
+    @scenario("undo")
     def undo_a_change_with_its_schema(self):
         for text, length in (NEW, 2), (OLD, 3):
             hosts = {"minItems": length, "maxItems": length}
