@@ -5,11 +5,13 @@
 
 #include "base/output.h"
 #include "common/files/patches/patches.h"
+#include "common/text/duration.h"
 #include "common/text/names.h"
 #include "common/text/spelling.h"
 #include "net/affectedinstances.h"
 #include "net/instancelist.h"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -66,8 +68,13 @@ void noteDoubtfulLabels(Nodes &nodes, const PatchLabels &patches, const std::vec
         if (!others.empty())
             log("Note: the label " + label + " in " + patches.path + " differs only in case from "
                 + listOf({others.begin(), others.end()}) + ". An instance gets a patch only if the case matches.");
-        if (!ofInstances.contains(label))
-            unused.push_back(label);
+        if (ofInstances.contains(label))
+            continue;
+        unused.push_back(label);
+        if (parseDuration(label) && !std::ranges::contains(patches.all, label))
+            log("Warning: --for takes a label, not a duration. Only instances with the label " + label
+                + " get this change, and it never expires. To remove it: nesoi set " + patches.path + " --for " + label
+                + " --reset");
     }
     // The token of a CI job may read only some services. If it sees no instance at all, a note would say nothing.
     if (!unused.empty() && (list.doubt.empty() || !ofInstances.empty()))

@@ -32,6 +32,15 @@ constexpr auto commandHabits = std::to_array<Habit>({
      "name."},
     {"apply --dry-run", "To see and check what apply would change: nesoi diff FOLDER"},
     {"unset,delete PATH KEY", "To remove a key: nesoi set /app/NAME KEY=null"},
+    {"revert",
+     "To take back one change, and keep the later ones: nesoi undo PATH --change VERSION. To return to a version, "
+     "which drops the later changes: nesoi undo PATH VERSION"},
+    {"reload,restart,rollout restart",
+     "Nesoi restarts or reloads a program only when its configuration changes, as nesoi run --on-change says. To do "
+     "that in steps, change a value: nesoi set /app/NAME KEY=VALUE --rollout"},
+    {"clean,cleanup,gc,prune",
+     "To delete the applications that your folder no longer has: nesoi apply FOLDER --prune /app/PREFIX. To list them "
+     "first: nesoi diff FOLDER --prune /app/PREFIX"},
     {"register", "To register a host, use nesoi run --srv NAME, or nesoi put /srv/NAME/HOST."},
     {"schema", "To store a schema: nesoi put /app/NAME/schema FILE"},
     {"app,apps,applications,get app,get apps,get applications", "To list the applications: nesoi get /app"},

@@ -21,7 +21,10 @@ class WrongGuesses(RolloutTest):
             "logs": "mean history?", "version": "mean --version?", "create": "mean put?", "drain": "mean disable?",
             "describe": "mean get?", "cp a b": "mean copy?", "mv a b": "nesoi copy and then nesoi delete",
             "get services": "nesoi get /srv", "rollout status /app/shop": "nesoi rollout /app/NAME\n",
-            "rollout undo /app/shop": "--abort", "apply config --dry-run": "nesoi diff FOLDER"})
+            "rollout undo /app/shop": "--abort", "revert /app/shop 2ef178f": "nesoi undo PATH --change VERSION",
+            "restart /srv/shop": "KEY=VALUE --rollout", "rollout restart /app/shop": "KEY=VALUE --rollout",
+            "prune": "nesoi apply FOLDER --prune", "apply config --dry-run": "nesoi diff FOLDER",
+            "validate": "mean check?", "lint": "mean check?"})
 
     def test_a_wrong_option_leads_to_the_right_one(self):
         self.assert_hints(2, {
@@ -60,6 +63,15 @@ class WrongGuesses(RolloutTest):
         self.assert_hints(0, {"set /app/shop --for eu a=1": "reaches 1 live", "set /app/shop --for us2 a=1": "1 live"})
         self.assertRegex(self.expect(0, "set", SHOP, "--for", "ue", "a=1").stderr,
                          r"\Anesoi: Note: no registered instance .* ue\. .* --srv\.\n\Z")
+
+    def test_a_label_that_looks_like_a_duration_gets_a_warning_with_the_way_back(self):
+        errors = self.expect(0, "set", SHOP, "log=debug", "--for", "1h").stderr
+        self.assertIn("--for takes a label, not a duration", errors)
+        self.assertEqual(self.node.get(SHOP)["for"], {"1h": {"log": "debug"}})
+        self.expect(0, *errors.split("To remove it: nesoi ")[1].splitlines()[0].split())
+        self.assertNotIn("for", self.node.get(SHOP))
+        self.report("web1", labels=["1h"], nesoi_sites=1)
+        self.assertNotIn("duration", self.expect(0, "set", SHOP, "log=debug", "--for", "1h").stderr)
 
     def test_the_document_of_an_application_leads_to_copy(self):
         document = self.expect(0, "get", SHOP).stdout
