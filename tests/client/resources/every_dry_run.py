@@ -24,6 +24,7 @@ DIRECT = {
     "put": "put /app/N/config {file}",
     "set": "set /app/N value={value}",
     "undo": "undo /app/N",
+    "undo-change": "undo /app/N --change {change}",
     "import": "import {export}",
     "restore": "restore {backup} /app/N --yes",
 }
@@ -91,6 +92,7 @@ class EveryDryRun(ClientTest):
         for name in LINES:
             using = {f"/app/{name}": self.store(f"/app/{name}", "now")["updated_at"]}
             self.node.put(f"/srv/{name}/one", {"endpoints": {}, "nesoi_rollout": 1, "using": using})
+        self.values["change"] = self.node.get("/app/undo-change/history")[0]["etag"].strip('"')
         (self.folder / "files").mkdir()
         for file in "a.yaml", "b.yaml":
             (self.folder / "files" / file).write_text("value: now\n")
