@@ -37,7 +37,7 @@ class WaitTest(ClientTest):
 
 
 @needs("long")
-class Commands(WaitTest):
+class WaitingCommands(WaitTest):
     def test_commands_wait_for_a_node_that_does_not_listen_yet(self):
         self.file.write_text('{"a": 1}')
         clients = [self.start_client(self.node, *WAIT, "put", f"{SHOP}/config", self.file),
