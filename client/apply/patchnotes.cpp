@@ -18,6 +18,17 @@
 namespace nesoi::client
 {
 
+namespace
+{
+
+void warnOfDurationLabel(const std::string &path, const std::string &label)
+{
+    log("Warning: --for takes a label, not a duration. Only instances with the label " + label
+        + " get this change, and it never expires. To remove it: nesoi set " + path + " --for " + label + " --reset");
+}
+
+} // namespace
+
 PatchLabels PatchLabels::of(const std::string &path, const ConfigValue &document, const FolderApplication &files)
 {
     PatchLabels labels{path};
@@ -72,9 +83,7 @@ void noteDoubtfulLabels(Nodes &nodes, const PatchLabels &patches, const std::vec
             continue;
         unused.push_back(label);
         if (parseDuration(label) && !std::ranges::contains(patches.all, label))
-            log("Warning: --for takes a label, not a duration. Only instances with the label " + label
-                + " get this change, and it never expires. To remove it: nesoi set " + patches.path + " --for " + label
-                + " --reset");
+            warnOfDurationLabel(patches.path, label);
     }
     // The token of a CI job may read only some services. If it sees no instance at all, a note would say nothing.
     if (!unused.empty() && (list.doubt.empty() || !ofInstances.empty()))

@@ -12,6 +12,7 @@
 #include <cstddef>
 #include <iterator>
 #include <string_view>
+#include <utility>
 
 namespace nesoi::client
 {
@@ -81,7 +82,10 @@ std::string describeViolation(const ConfigValue &values, const SchemaFinding &vi
     for (std::string_view pointer = violation.pointer; !pointer.empty();) {
         const std::string step = takePointerStep(pointer);
         const bool isElement = value != nullptr && value->type == ConfigValue::Type::Array;
-        key = isElement ? key.append("[" + step + ']') : keyOfMember(key, step, true);
+        if (isElement)
+            key.append("[").append(step).append("]");
+        else
+            key = keyOfMember(std::move(key), step, true);
         value = value != nullptr ? followPointerStep(*value, step) : nullptr;
     }
     return (key.empty() ? "The top level" : abbreviate(key))

@@ -114,6 +114,7 @@ int ExpiredHostDeleter::runDry(const std::string &service)
         return m_exitCode;
     std::vector<std::string> hosts;
     std::vector<std::string> lines;
+    lines.reserve(versions.size());
     for (const auto &[host, version] : versions)
         lines.push_back("delete " + hosts.emplace_back(host));
     if (!m_common.printsJson)

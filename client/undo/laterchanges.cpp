@@ -46,8 +46,9 @@ std::map<std::string, std::string> readChangedKeys(Nodes &nodes, const std::stri
 Result<LaterChanges, HttpResponse> LaterChanges::read(Nodes &nodes, const std::string &path, const std::string &version)
 {
     LaterChanges changes;
+    const std::string firstPage = path + "/history?limit=1000";
     for (std::string position;;) {
-        HttpResponse response = sendAndWait(nodes, comparisonRequest(path + "/history?limit=1000" + position));
+        HttpResponse response = sendAndWait(nodes, comparisonRequest(firstPage + position));
         if (response.status != 200)
             return response;
         const ConfigValue page = parseResponse(response.body);
