@@ -259,13 +259,20 @@ std::string stateOfHook(const ConfigValue &hook)
 }
 
 /// Returns why the last notification has not arrived. Only the list of deliveries has the details.
-std::string explainHookFailure(Requester &requester, Nodes &nodes, const ConfigValue &hook, bool showsSecrets)
+/// state: is corrected if only a test has failed.
+std::string explainHookFailure(Requester &requester, Nodes &nodes, const ConfigValue &hook, bool showsSecrets,
+                               std::string &state)
 {
     const std::string &status = hook.at("last_status").text;
     if (status == "storage")
         return "The leader's disk refuses writes. See: nesoi status";
     const HttpResponse list = sendAndWait(requester.loop(), nodes, commandRequest("GET", hook.key + "/deliveries"));
-    for (const ConfigValue &attempt : parseResponse(list.body).children) {
+    const std::vector<ConfigValue> attempts = parseResponse(list.body).children;
+    if (state == "unconfirmed" && !attempts.empty() && flagMember(attempts.front(), "test")) {
+        state = "test-failed";
+        return describeFailedDelivery(attempts.front(), showsSecrets);
+    }
+    for (const ConfigValue &attempt : attempts) {
         if (!flagMember(attempt, "test") && attempt.find("reason") != nullptr)
             return describeFailedDelivery(attempt, showsSecrets);
     }
@@ -337,10 +344,10 @@ int listHooks(CommonOptions &common, const HookOptions &options)
     Progress progress;
     for (ConfigValue &hook : hooks->children) {
         progress.show("web-hook " + std::to_string(rows.size()) + " of " + std::to_string(hooks->children.size()));
-        const std::string state = stateOfHook(hook);
+        std::string state = stateOfHook(hook);
         const bool hasFailed = state != "ok" && state != "unknown";
         const std::string reason
-            = hasFailed ? explainHookFailure(requester, common.nodes, hook, options.showsSecrets) : "";
+            = hasFailed ? explainHookFailure(requester, common.nodes, hook, options.showsSecrets, state) : "";
         const std::string &last = hook.at("last_delivery").text;
         const std::string &url = hook.at("endpoint").text;
         rows.push_back({ownerOfListedHook(hook), hook.at("name").text,

@@ -168,6 +168,8 @@ std::optional<Problem> hideAuthorization(CanonicalObject &object, const std::opt
     if (!isKept && !isAuthorizationValue(given->string))
         return badAuthorization("one line of at most 8192 ASCII characters, such as \"Bearer TOKEN\"; true keeps the "
                                 "current value, and false means none");
+    if (given->string.toLower().startsWith("authorization:"))
+        return badAuthorization("only the value of the header, without its name, such as \"Bearer TOKEN\"");
     const HookRegistration hook = parseHook(object.print());
     if (!QUrl::fromEncoded(hook.url()).userInfo().isEmpty())
         return badAuthorization("left out, because the user and password of `endpoint` are sent in the same header");

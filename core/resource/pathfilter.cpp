@@ -13,11 +13,13 @@ std::vector<QByteArray> filterPathsOf(const ResourcePath &record)
     if (!record.isKnown())
         return {};
     const QByteArray &text = record.text();
-    if (!record.traits().isListed)
+    if (!record.traits().isListed && record.kind() != ResourceKind::PrefixHook)
         return {text};
     std::vector<QByteArray> paths;
     for (const ResourcePath &place : record.shownAt())
         paths.push_back(place.text());
+    if (!record.traits().isListed) // Released programs ask for "/", but not for the lists of a PrefixHook.
+        return paths;
     for (qsizetype slash = text.lastIndexOf('/'); slash >= 0; slash = text.lastIndexOf('/', slash - 1)) {
         paths.push_back(text.first(slash + 1));
         if (slash == 0)

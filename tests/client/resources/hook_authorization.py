@@ -96,7 +96,7 @@ class Authorization(ChangeTest):
 
     def test_bad_values_are_refused_without_being_repeated(self):
         hook = {"name": "new", "endpoint": self.receiver.url}
-        values = "", True, 1, None, f"{VALUE}\r\nX: y", VALUE + "é", VALUE * 999
+        values = "", True, 1, None, f"{VALUE}\r\nX: y", VALUE + "é", VALUE * 999, f"Authorization: {VALUE}"
         wrong = [{"nesoi_authorization": value} for value in values]
         for more in *wrong, {"nesoi_authorization": VALUE, "endpoint": self.receiver.url.replace("//", "//me:pw@")}:
             status, body = self.node.request("PUT", f"{SHOP}/web-hooks/new", hook | more)

@@ -54,6 +54,10 @@ class Causes(FailureTest):
         self.assertNotIn("hunter", self.node.log())
         self.assertNotIn("hunter", self.deliver(1, f"slack+{receiver.url}hunter2"))
 
+    def test_the_list_names_the_cause_of_a_failed_test(self):
+        self.deliver(1, Receiver(self, status=500).url)
+        self.assertRegex(self.expect(0, "hook", "list").stdout, r" test-failed .* responded with status 500")
+
     def test_a_timeout_names_its_step(self):
         self.restart(timeout=2)
         port = self.silent_port()

@@ -79,6 +79,8 @@ class Prefixes(PrefixTest):
         self.change("prod-shop")
         self.await_notified("prod-shop")
         self.assertEqual(list(self.node.get("/prefix-hooks")), [everything])
+        for path in "/prefix-hooks", "/prefix-hooks/app.prod-":
+            self.assertRegex(self.expect(0, "history", path).stdout, f"{HOOK} .*deleted")
         self.expect(0, "undo", HOOK)
         self.assertEqual(self.node.get(HOOK)["covers"], PROD)
 
