@@ -206,8 +206,11 @@ Command makeRunCommand(CommonOptions &common)
     command.check = [options, &common] { return readRunOptions(*options, common.program, common.hasDashes); };
     command.waitsItself = true; // With its last configuration, the program must start even if no node does.
     command.run = [options, isDryRun, &common]() -> int {
+        const bool hasFiles = !options->run.applications.empty() || !options->run.renderings.empty();
+        if ((*isDryRun || !hasFiles) && !awaitReadyNode(common.nodes, common.waitLimit()))
+            return NoNode;
         if (*isDryRun)
-            return awaitReadyNode(common.nodes, common.waitLimit()) ? dryRun(common.nodes, options->run) : NoNode;
+            return dryRun(common.nodes, options->run);
         options->run.waitLimit = common.waitLimit();
         return run(common.nodes, options->run);
     };

@@ -139,7 +139,8 @@ std::vector<Option> generalOptions(CommonOptions &common)
          .refusesEmptyValue = true},
         {.synopsis = "--wait-ready SECONDS",
          .target = &common.waitReady,
-         .help = "Waits this long for a node that is starting. run\ngives up if it has no configuration by then",
+         .help = "Waits this long for a node that is starting. run\ngives up if it has no configuration by then, "
+                 "but\nuses an existing file at once",
          .range = {0, 86400}},
         {"--json", &common.printsJson, "Prints responses as the REST API sends them"},
     };

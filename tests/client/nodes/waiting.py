@@ -123,6 +123,10 @@ class Runs(WaitTest):
             self.assertIn(f"The hosts for {hosts} cannot be read",
                           self.expect(3, "run", "--template", f"{hosts}={hosts}.out", *BRIEFLY, node=node).stderr)
 
+    def test_a_program_without_a_configuration_waits_for_a_node(self):
+        self.expect(3, "run", "--srv", "shop", *BRIEFLY, *self.program())
+        self.assertEqual(self.all_events("started"), [])
+
     def test_it_gives_up_on_a_version_that_it_refuses(self):
         self.node.start()
         self.node.put(SHOP, {"config": {"b": 1}})
