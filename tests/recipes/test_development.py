@@ -48,12 +48,12 @@ class Development(SituationTest):
     def test_a_script_runs_tests_against_a_development_node(self):
         def write_script(typo: dict[str, str] | None = None) -> None:
             self.write("test.sh", recipe("guides/development.md", "Run your program against a development node",
-                                         replace={"6599": free_port(), **(typo or {})}))
+                                         replace=typo))
 
         self.write("run-tests", "#!/bin/sh\ngrep not-a-real-password application.yml\n")
         write_script()
         self.assertIn("password: not-a-real-password", self.shell("./test.sh").replace('"', ""))
-        write_script({"--app shop": "--wait-ready 1 --app shpo"})
+        write_script({"30 --app shop": "1 --app shpo"})
         self.assertIn("shpo", self.fails("./test.sh"))
         write_script()
         self.write("base/shop.yaml", BASE.replace("(db)", "(bd)"))
