@@ -81,8 +81,12 @@ int ApplicationCopier::run()
     }
     if (m_common.nodes.reason.empty())
         m_common.nodes.reason = "Copy of " + m_options.source;
-    if (const HttpResponse response = checkWrites(m_common.nodes, m_documents); response.status != 200)
-        return reportRefusal(response, m_common.printsJson, "Nothing was copied.");
+    if (const HttpResponse response = checkWrites(m_common.nodes, m_documents); response.status != 200) {
+        // The refusal of that import may ask for more than the copy needs.
+        const HttpResponse own
+            = isRefusedAccess(response) ? checkWrite(m_common.nodes, creation(m_options.target)) : response;
+        return reportRefusal(isRefusedAccess(own) ? own : response, m_common.printsJson, "Nothing was copied.");
+    }
     if (!m_options.isDryRun)
         return write();
     for (const auto &[path, document] : m_documents) { // An administrator's import has wider limits than these writes.

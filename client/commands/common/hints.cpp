@@ -32,6 +32,7 @@ constexpr auto commandHabits = std::to_array<Habit>({
      "name."},
     {"apply --dry-run", "To see and check what apply would change: nesoi diff FOLDER"},
     {"unset,delete PATH KEY", "To remove a key: nesoi set /app/NAME KEY=null"},
+    {"history PATH KEY", "To see the changes of one key: nesoi history PATH --key KEY"},
     {"revert",
      "To take back one change, and keep the later ones: nesoi undo PATH --change VERSION. To return to a version, "
      "which drops the later changes: nesoi undo PATH VERSION"},

@@ -60,6 +60,9 @@ class Copying(SecretTest):
             self.assertIn("permission", self.run_as("ci", 1, "copy", SHOP, COPY).stderr)
             self.assert_nothing_copied()
 
+        self.node.put("/tokens/ci", {"allow": {"/app": "read"}})
+        self.assertIn(f"no write permission on {COPY}", self.run_as("ci", 1, "copy", SHOP, COPY).stderr)
+
         self.admin(0, "set", SHOP, "padding=" + "x" * 20000)
         self.node.put("/tokens/ci", {"allow": {"/app": "write"}, "quota": 10000})
         self.assertIn("quota", self.run_as("ci", 1, "copy", SHOP, COPY).stderr)

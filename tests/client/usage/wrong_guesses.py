@@ -34,7 +34,7 @@ class WrongGuesses(RolloutTest):
 
     def test_a_wrong_way_to_a_key_or_a_version_leads_to_the_right_one(self):
         self.assert_hints(2, {
-            "delete /app/shop pool": "KEY=null", "set /app/shop pool-": "KEY=null",
+            "delete /app/shop pool": "KEY=null", "set /app/shop pool-": "KEY=null", "history /app/shop pool": "--key",
             "get /app/shop --revision 1": "/config/history/VERSION"})
         self.assertIn("PREFIX_", self.call(None, "run", "--app", "shop", "--env", "--", "true").stderr)
         self.assert_hints(0, {"get /app/shop --version 1": "/config/history/VERSION", "set /app/shop a+=1": "no +="})
