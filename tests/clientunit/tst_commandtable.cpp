@@ -21,10 +21,11 @@ using Words = std::vector<std::string>;
 /// Returns the words that a shell passes to nesoi for this line.
 Words wordsOf(const std::string &line)
 {
+    QString command = QString::fromStdString(line.substr(0, std::min(line.find(" >"), line.find(" <"))));
+    if (!command.contains(u'"')) // Qt knows only double quotes.
+        command.replace(u'\'', u'"');
     Words words;
-    for (const QString &word :
-         QProcess::splitCommand(QString::fromStdString(line.substr(0, std::min(line.find(" >"), line.find(" <")))))
-             .mid(1))
+    for (const QString &word : QProcess::splitCommand(command).mid(1))
         words.push_back(word.toStdString());
     return words;
 }

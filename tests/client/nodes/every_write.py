@@ -22,7 +22,7 @@ from support.receiver import Receiver
 READERS = {"get", "search", "diff", "watch", "status", "instances", "render", "hook list", "rollouts", "history",
            "policy list", "policy show", "secret get", "secret list", "secret keys", "voters list", "export",
            "context set", "context import", "context use", "context list", "context delete", "login", "whoami",
-           "token list", "help", "completion"}
+           "token list", "check", "help", "completion"}
 SCENARIOS: list[tuple[str, Callable]] = []
 
 OLD, NEW = "hosts: [a, b, c]\n", "hosts: [b, c]\n"

@@ -119,6 +119,7 @@ class Marker(SecretsTest):
 
         (self.folder / "git").mkdir()
         (self.folder / "git/shop.yaml").write_text(settings(2))
+        self.command("check", "git")
         self.command("diff", "git", "--show-secrets", codes=(1,))
         self.command("apply", "git", "--show-secrets")
         self.command("set", SHOP, "pool=3", "--show-secrets")
