@@ -65,7 +65,8 @@ class Instances(RolloutTest):
         self.node.put(SHOP, {"config": {}})
         self.report("web1")
         for words in ["set", SHOP, "a=1", "--dry-run"], ["set", SHOP, "a=1"], ["delete", SHOP]:
-            self.assertRegex(self.expect(0, *words).stderr, r"\A.* 1 live instance.* --srv\..*\n(.*dry run.\n)?\Z")
+            note = r"nesoi: Nothing was written, because this is a dry run\.\n" if "--dry-run" in words else ""
+            self.assertRegex(self.expect(0, *words).stderr, rf"\A.* 1 live instance.* --srv\..*\n{note}\Z")
         for command in "instances", "status", "apply", "diff", "rollout", "secret list", "secret destroy":
             self.assertIn("--srv", self.call(None, "help", *command.split()).stdout, command)
 
