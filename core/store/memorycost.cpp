@@ -105,9 +105,10 @@ void MemoryCosts::replace(const Record *before, const Record *after)
         count(*after, 1);
 }
 
-MemoryCost MemoryCosts::total(qsizetype services) const
+MemoryCost MemoryCosts::total(qsizetype services, qsizetype subscriptions) const
 {
-    return {.lasting = m_lasting + services * costOfService + (m_floors > 0 ? m_ofHolds : 0),
+    return {.lasting
+            = m_lasting + services * costOfService + subscriptions * costOfHook + (m_floors > 0 ? m_ofHolds : 0),
             .parsing = m_parsing.empty() ? 0 : m_parsing.rbegin()->first};
 }
 

@@ -32,8 +32,8 @@ class MemoryCosts
 public:
     /// Counts a record in place of another one with the same path. Either may be null.
     void replace(const Record *before, const Record *after);
-    /// services: the number of those that have hosts.
-    [[nodiscard]] MemoryCost total(qsizetype services) const;
+    /// services: the number of those that have hosts. subscriptions: that of the applications of each PrefixHook.
+    [[nodiscard]] MemoryCost total(qsizetype services, qsizetype subscriptions) const;
 
 private:
     void count(const Record &record, qint64 sign);

@@ -301,6 +301,8 @@ Change Store::apply(const RecordPointer &record)
         m_size.stored -= storedSizeOf(*current);
     m_accounts.replace(current.data(), record.data());
     m_memoryCosts.replace(current.data(), record.data());
+    if (!current || record->pathKind() == Kind::PrefixHook)
+        m_subscriptions += countSubscriptions(*record) - (current ? countSubscriptions(*current) : 0);
     m_policies.replace(current.data(), record.data());
     m_size.revocations += int(isRevocationTombstone(record)) - int(isRevocationTombstone(current));
     if (record->isTombstone()) {
@@ -363,6 +365,7 @@ void Store::drop(std::span<const RecordPointer> records)
         m_size.stored -= storedSizeOf(*record);
         m_accounts.replace(record.data(), nullptr);
         m_memoryCosts.replace(record.data(), nullptr);
+        m_subscriptions -= countSubscriptions(*record);
         m_policies.replace(record.data(), nullptr);
         m_size.revocations -= int(isRevocationTombstone(record));
         if (record->pathKind() == Kind::Token)
@@ -412,7 +415,35 @@ Store::Size Store::size() const
 MemoryCost Store::memoryCost() const
 {
     const std::shared_lock lock(m_mutex);
-    return m_memoryCosts.total(std::ssize(collectionsOf(Kind::Host)));
+    return m_memoryCosts.total(std::ssize(collectionsOf(Kind::Host)), m_subscriptions);
+}
+
+/// Returns the number of pairs of a live PrefixHook and an application that a record is part of. A deleted application
+/// counts, because the leader remembers it for as long as its tombstone.
+qsizetype Store::countSubscriptions(const Record &record) const
+{
+    qsizetype count = 0;
+    if (record.pathKind() == Kind::Application) {
+        const Collections &hooks = collectionsOf(Kind::PrefixHook);
+        for (qsizetype size = 0; !hooks.empty() && size <= record.name().size(); ++size) {
+            const auto covering = hooks.find(QByteArray("/prefix-hooks/app.").append(record.name().first(size)));
+            count += covering == hooks.end() ? 0 : covering->second.members.size();
+        }
+        return count;
+    }
+    const bool isLiveHook = record.pathKind() == Kind::PrefixHook && !record.isTombstone();
+    const std::optional<QByteArray> prefix = isLiveHook ? record.path().coveredPrefix() : std::nullopt;
+    if (!prefix)
+        return 0;
+    const auto countFrom = [&count](const auto &records, const QByteArray &first) {
+        const auto end = records.lowerBound(QByteArray(first + '\x7F'));
+        for (auto one = records.lowerBound(first); one != end; ++one)
+            count += (*one)->pathKind() == Kind::Application ? 1 : 0;
+    };
+    if (const NamedCollection *applications = collectionOf(ResourcePath::applications()))
+        countFrom(applications->members, *prefix);
+    countFrom(m_tombstones, "/app/" + *prefix);
+    return count;
 }
 
 Account Store::accountOf(QByteArrayView client) const

@@ -247,6 +247,7 @@ private:
     void addToCollections(const RecordPointer &record, const RecordPointer &replaced);
     void removeFromCollections(const RecordPointer &record);
     void count(const Record &live, qsizetype by);
+    [[nodiscard]] qsizetype countSubscriptions(const Record &record) const;
     void noteSecret(const RecordPointer &token, const RecordPointer &current);
 
     const TombstoneGrace m_grace;
@@ -266,6 +267,7 @@ private:
     Size m_size;
     Accounts m_accounts;
     MemoryCosts m_memoryCosts;
+    qsizetype m_subscriptions = 0; ///< The pairs of a PrefixHook and an application that it covers
     PolicyIndex m_policies;
     MentionIndex m_mentions;
     HostOrigins m_origins;

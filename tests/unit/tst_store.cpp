@@ -73,6 +73,41 @@ class TestStore : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aPrefixHookCostsMemoryForEachApplicationThatItCovers()
+    {
+        Store store;
+        const auto subscriptions = [&store] {
+            qint64 ofRecords = 0;
+            for (const auto &records : {store.liveRecords(ResourceKind::Application),
+                                        store.liveRecords(ResourceKind::PrefixHook), store.tombstones("/")}) {
+                for (const RecordPointer &record : records)
+                    ofRecords += MemoryCost::of(*record).lasting;
+            }
+            return double(store.memoryCost().lasting - ofRecords) / 3000;
+        };
+        fillApplications(store);
+        store.apply(tombstone("/app/a1", 10));
+        store.apply(tombstone("/app/a1/schema", 11));
+        store.apply(value("/prefix-hooks/app.a/one", 12));
+        QCOMPARE(subscriptions(), 2.0);
+        store.apply(value("/prefix-hooks/app./all", 13));
+        QCOMPARE(subscriptions(), 7.0);
+        store.apply(value("/app/a", 14));
+        QCOMPARE(subscriptions(), 9.0);
+
+        store.apply(value("/app/a1", 15));
+        store.apply(value("/prefix-hooks/app.a/one", 16));
+        const RecordPointer deleted = tombstone("/app/a0", 17);
+        store.apply(deleted);
+        QCOMPARE(subscriptions(), 9.0);
+        store.drop({&deleted, 1});
+        QCOMPARE(subscriptions(), 7.0);
+        store.apply(tombstone("/prefix-hooks/app./all", 18));
+        QCOMPARE(subscriptions(), 2.0);
+        store.drop(store.liveRecords(ResourceKind::PrefixHook));
+        QCOMPARE(subscriptions(), 0.0);
+    }
+
     void whatIsAppliedIsFound_data()
     {
         QTest::addColumn<QByteArray>("at");
