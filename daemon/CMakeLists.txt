@@ -9,6 +9,10 @@ nesoi_target(nesoi-daemon)
 qt_add_resources(nesoi-daemon openapi PREFIX / BASE ${PROJECT_SOURCE_DIR}/docs FILES ${PROJECT_SOURCE_DIR}/docs/openapi.json)
 # --init replaces the settings file only if it has the same settings as this one.
 qt_add_resources(nesoi-daemon settings PREFIX / BASE ${PROJECT_SOURCE_DIR}/packaging FILES ${PROJECT_SOURCE_DIR}/packaging/nesoid.conf)
+file(GLOB page CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*.html ${PROJECT_SOURCE_DIR}/web/*.css ${PROJECT_SOURCE_DIR}/web/*.js)
+set(icon ${PROJECT_SOURCE_DIR}/packaging/desktop/org.nesoi.Console.svg)
+set_source_files_properties(${icon} PROPERTIES QT_RESOURCE_ALIAS icon.svg)
+qt_add_resources(nesoi-daemon web PREFIX /ui BASE ${PROJECT_SOURCE_DIR}/web FILES ${page} ${icon})
 target_include_directories(nesoi-daemon PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-daemon
     PUBLIC nesoi-core nesoi-build-version Qt6::Network Qt6::HttpServer Threads::Threads

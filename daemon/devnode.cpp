@@ -25,7 +25,7 @@ Options defaultsOfDevNode()
 bool suitsDevNode(const Setting &setting)
 {
     static const QStringList groups{u"Web-hooks"_s, u"Rollouts"_s, u"Discovery"_s, u"Limits"_s};
-    static const QStringList names{u"dev"_s, u"address"_s, u"port"_s, u"log-format"_s, u"log-level"_s};
+    static const QStringList names{u"dev"_s, u"address"_s, u"port"_s, u"log-format"_s, u"log-level"_s, u"ui"_s};
     return groups.contains(setting.group) || names.contains(setting.name);
 }
 
@@ -35,7 +35,7 @@ ClusterKeys makeThrowawayKey()
 }
 
 /// Each command has --node, because the user's context or NESOI_NODE may lead to production.
-QString describeFirstSteps(const Endpoint &node)
+QString describeFirstSteps(const Endpoint &node, bool hasWebPage)
 {
     const QString url = "http://"_L1 + node.toString();
     const QString quoted = url.contains(u'[') ? u"'%1'"_s.arg(url) : url; // For a shell, brackets are a pattern.
@@ -48,7 +48,8 @@ It needs no token, and loses all data when it stops. Try this in another termina
   nesoi --node %2 run --app demo --env DEMO_ -- printenv DEMO_PASSWORD
   nesoi --node %2 status
 
-)"_s.arg(url, quoted);
+)"_s.arg(url, quoted)
+        + (hasWebPage ? u"Or open its web page: %1/ui/\n\n"_s.arg(url) : QString());
 }
 
 } // namespace nesoi

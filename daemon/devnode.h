@@ -23,6 +23,6 @@ namespace nesoi
 [[nodiscard]] ClusterKeys makeThrowawayKey();
 
 /// Returns the lines that tell the user what to try with a development node.
-[[nodiscard]] QString describeFirstSteps(const Endpoint &node);
+[[nodiscard]] QString describeFirstSteps(const Endpoint &node, bool hasWebPage);
 
 } // namespace nesoi

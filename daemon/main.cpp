@@ -234,10 +234,10 @@ int showAdminToken(const Options &options)
     return Success;
 }
 
-void printFirstStepsWhenReady(const Node &node, const Endpoint &endpoint)
+void printFirstStepsWhenReady(const Node &node, const QString &steps)
 {
-    QObject::connect(&node, &Node::ready, &node, [endpoint] {
-        say(stdout, describeFirstSteps(endpoint));
+    QObject::connect(&node, &Node::ready, &node, [steps] {
+        say(stdout, steps);
         std::fflush(stdout); // A script may wait for these lines.
     });
 }
@@ -265,7 +265,7 @@ int run(const Options &options)
         return fail(port.error());
     }
     if (options.isDev)
-        printFirstStepsWhenReady(node, {options.address, *port});
+        printFirstStepsWhenReady(node, describeFirstSteps({options.address, *port}, options.webPage.isEnabled));
     QObject::connect(&signals, &StopSignals::stopRequested, &node, &Node::stop);
     QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reloadCertificate);
     QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reopenAuditLog);

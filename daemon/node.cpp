@@ -701,6 +701,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .copies = options.copies,
                                                         .acceptsKeepAlives = options.acceptsKeepAlives,
                                                         .isDev = options.isDev,
+                                                        .webPage = options.webPage,
                                                         .changes = &data.changes,
                                                         .schemaChecker = &cluster->schemaChecker,
                                                         .largeRequests = port.largeRequests.get(),

@@ -298,6 +298,8 @@ Result<Options, QString> read(const Source &source)
         return *fault;
     if (options.backupDir.isEmpty() && (source.contains("backup-every"_L1) || source.contains("backup-keep"_L1)))
         options.warnings << u"This node makes no backups: --backup-every and --backup-keep need --backup-dir."_s;
+    if (options.webPage.issuer.isEmpty() && (source.contains("ui-client-id"_L1) || source.contains("ui-scope"_L1)))
+        options.warnings << u"The web page has no OpenID provider: --ui-client-id and --ui-scope need --ui-issuer."_s;
     if (options.hookProxy.url.isEmpty() != options.hookProxy.names.isEmpty())
         return u"--hook-proxy and --hook-proxy-for must be given together: the proxy is used only for the receivers "
                "that --hook-proxy-for names."_s;

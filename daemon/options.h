@@ -12,6 +12,7 @@
 #include "result.h"
 #include "rollout/prometheusserver.h"
 #include "setup/nodelist.h"
+#include "webpagesettings.h"
 #include "writes/writeroster.h"
 
 #include <QByteArray>
@@ -81,6 +82,7 @@ struct Options {
     QHash<QString, QString> issuerTokenFiles; ///< By the URL of an issuer.
     QByteArray publicUrl; ///< The beginning of links in responses and notifications; no slash at the end. May be empty.
     QByteArrayList corsOrigins; ///< CrossOrigin: origins whose web pages may read here.
+    WebPageSettings webPage;
 
     PrometheusServer prometheus;
 

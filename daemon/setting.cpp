@@ -51,6 +51,15 @@ auto of(T PrometheusServer::*member)
     };
 }
 
+template <typename T>
+auto of(T WebPageSettings::*member)
+{
+    return [member](auto &options) -> auto &
+    {
+        return options.webPage.*member;
+    };
+}
+
 // Values: each combines a description of the allowed texts with the code that parses them.
 
 constexpr qint64 kibi = 1024;
@@ -188,8 +197,8 @@ Setting::Value duration(qint64 Options::*seconds)
             }};
 }
 
-template <typename Enum>
-Setting::Value choice(Enum Options::*member, const std::vector<std::pair<QString, Enum>> &choices)
+template <typename Enum, typename Owner>
+Setting::Value choice(Enum Owner::*member, const std::vector<std::pair<QString, Enum>> &choices)
 {
     QStringList names;
     for (const auto &[name, value] : choices)
@@ -201,12 +210,12 @@ Setting::Value choice(Enum Options::*member, const std::vector<std::pair<QString
                                                 [&](const auto &candidate) { return candidate.first == text; });
                 if (found == choices.end())
                     return false;
-                options.*member = found->second;
+                of(member)(options) = found->second;
                 return true;
             },
             [=](const Options &options) {
                 return std::find_if(choices.begin(), choices.end(),
-                                    [&](const auto &candidate) { return candidate.second == options.*member; })
+                                    [&](const auto &candidate) { return candidate.second == of(member)(options); })
                     ->first;
             }};
 }
@@ -292,6 +301,27 @@ Setting::Value publicUrl()
                     options.publicUrl.chop(1);
                 return isFine;
             }};
+}
+
+Setting::Value pageIssuer()
+{
+    return {u"the https URL of an OpenID provider, such as https://id.example.org"_s,
+            [](Options &options, const QString &text) {
+                options.webPage.issuer = text.toUtf8();
+                return text.startsWith("https://"_L1) && isBaseUrl(options.webPage.issuer);
+            }};
+}
+
+/// pattern: matches all of an allowed text.
+Setting::Value pageText(QByteArray WebPageSettings::*member, const QString &allowed, const QString &pattern)
+{
+    return {allowed,
+            [member, form = QRegularExpression(QRegularExpression::anchoredPattern(pattern))](Options &options,
+                                                                                              const QString &text) {
+                options.webPage.*member = text.toUtf8();
+                return form.match(text).hasMatch();
+            },
+            [member](const Options &options) { return QString::fromUtf8(options.webPage.*member); }};
 }
 
 Setting::Value prometheusUrl()
@@ -564,6 +594,17 @@ const std::vector<Setting> &settings()
          u"Let web pages of this origin read here, such as https://console.example; * is any. By default, browsers let"
          " no page do so. May be given several times."_s,
          origin(), Repeatable},
+
+        {"Web page"_L1, "ui"_L1, "MODE"_L1, u"on, or off to serve no web page and to let no browser write."_s,
+         choice(&WebPageSettings::isEnabled, {{u"on"_s, true}, {u"off"_s, false}})},
+        {"Web page"_L1, "ui-issuer"_L1, "URL"_L1,
+         u"Let people sign in to the page at this OpenID provider. A token must trust the same issuer."_s,
+         pageIssuer()},
+        {"Web page"_L1, "ui-client-id"_L1, "ID"_L1, u"The ID of the page at that provider, as a public client."_s,
+         pageText(&WebPageSettings::clientId, u"up to 255 ASCII characters without spaces"_s, u"[!-~]{1,255}"_s)},
+        {"Web page"_L1, "ui-scope"_L1, "SCOPES"_L1, u"The scopes that the page asks that provider for."_s,
+         pageText(&WebPageSettings::scope, u"scopes that include openid, with spaces between them"_s,
+                  u"([!-~]+ )*openid( [!-~]+)*"_s)},
 
         {"Rollouts"_L1, "prometheus-url"_L1, "URL"_L1,
          u"Ask this Prometheus for the metrics of rollouts, such as http://10.0.0.5:9090. The URL may have a path, and "

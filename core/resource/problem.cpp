@@ -80,6 +80,8 @@ QByteArrayView reasonPhrase(int status)
         return "Accepted";
     case 204:
         return "No Content";
+    case 302:
+        return "Found";
     case 304:
         return "Not Modified";
     case 400:

@@ -65,6 +65,7 @@ public:
     /// Refuses a request and reads no more requests. request: the received beginning of the refused request; the
     /// response to a HEAD has no body.
     void refuse(const Problem &problem, Refusal reason, QByteArrayView request = {});
+    void refuseWith(Response &&response, Refusal reason, QByteArrayView request);
     /// Refuses a new client, because the node has too many connections.
     void turnAway(QByteArrayView request = {});
 
@@ -124,7 +125,7 @@ private:
     [[nodiscard]] bool admit(const RequestHead &head, QByteArrayView request);
     [[nodiscard]] bool postpone(const RequestHead &head);
     [[nodiscard]] Allowance allowance(const RequestHead &head);
-    [[nodiscard]] std::optional<Problem> refusal(const RequestHead &head);
+    [[nodiscard]] std::optional<Response> refusal(const RequestHead &head);
     void noteRefusedBody(const Problem &problem, QByteArrayView request);
     [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body, std::shared_ptr<Spool> spool = {});
 

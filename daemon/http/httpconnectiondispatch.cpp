@@ -76,8 +76,8 @@ bool HttpConnection::admit(const RequestHead &head, QByteArrayView request)
         return false;
     const bool isComplete = !head.isChunked && request.size() >= head.size + head.contentLength;
     if (!isComplete) {
-        if (const auto problem = refusal(head)) {
-            refuse(*problem, Refusal::Access, request);
+        if (auto response = refusal(head)) {
+            refuseWith(*std::move(response), Refusal::Access, request);
             return false;
         }
     }
@@ -132,13 +132,13 @@ Allowance HttpConnection::allowance(const RequestHead &head)
     return allowed;
 }
 
-/// Returns why the handler does not want the body of a request.
-std::optional<Problem> HttpConnection::refusal(const RequestHead &head)
+/// Returns a response if the handler does not want the body of a request.
+std::optional<Response> HttpConnection::refusal(const RequestHead &head)
 {
-    std::optional<Problem> problem;
+    std::optional<Response> response;
     if (const auto target = Target::parse(head.target))
-        route(head, *target, {}, [&](const Request &request) { problem = m_worker.m_handler->refuse(request); });
-    return problem;
+        route(head, *target, {}, [&](const Request &request) { response = m_worker.m_handler->refuse(request); });
+    return response;
 }
 
 /// Tells the handler of a request that it will not get. request: begins with its head.

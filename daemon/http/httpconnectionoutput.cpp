@@ -141,9 +141,13 @@ bool HttpConnection::waitForRoom(const Response &response, QByteArrayView reques
 
 void HttpConnection::refuse(const Problem &problem, Refusal reason, QByteArrayView request)
 {
+    refuseWith(Response::refusal(problem), reason, request);
+}
+
+void HttpConnection::refuseWith(Response &&response, Refusal reason, QByteArrayView request)
+{
     m_worker.m_metrics.count(reason);
     m_share.releaseInputMemory();
-    Response response = Response::refusal(problem);
     markIfOutdated(response, m_worker.m_budget);
     m_closeAfter = true;
     const bool toHead = request.startsWith("HEAD ");

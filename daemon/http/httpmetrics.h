@@ -49,7 +49,7 @@ struct HttpMetrics {
     /// Upper bounds in seconds.
     static constexpr std::array latencyBounds{0.00005, 0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01,
                                               0.025,   0.05,   0.1,     0.25,   0.5,   1.0,    5.0};
-    static constexpr size_t routeCount = 112; ///< Upper limit of Handling::route.
+    static constexpr size_t routeCount = 120; ///< Upper limit of Handling::route.
 
     void count(size_t route, size_t method, int status, double seconds);
     void count(Refusal refusal) { refusals[static_cast<size_t>(refusal)].add(); }

@@ -96,9 +96,9 @@ public:
     [[nodiscard]] virtual bool prepare(const Request &) { return false; }
     /// Called before the body is read, if the request needs more than HttpLimits allow.
     [[nodiscard]] virtual Allowance allowance(const Request &) const { return {}; }
-    /// Returns why a request is refused, judging by its head alone. Called before the client has sent the whole body,
+    /// Returns the refusal of a request, judging by its head alone. Called before the client has sent the whole body,
     /// so that it need not send it. handle() must check the request again.
-    [[nodiscard]] virtual std::optional<Problem> refuse(const Request &) { return std::nullopt; }
+    [[nodiscard]] virtual std::optional<Response> refuse(const Request &) { return std::nullopt; }
     /// Called instead of handle() if the body of a request is refused.
     virtual void noteUnhandled(const Request &, const Response &) { }
 

@@ -61,6 +61,12 @@ quint64 EventBuffer::last() const
     return m_last;
 }
 
+quint64 EventBuffer::lastChange() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_lastChange;
+}
+
 EventBuffer::Events EventBuffer::since(quint64 number, size_t max, Refreshes refreshes) const
 {
     const std::lock_guard lock(m_mutex);

@@ -58,6 +58,7 @@ public:
 
     [[nodiscard]] const QByteArray &run() const { return m_run; }
     [[nodiscard]] quint64 last() const; ///< The number of the last event; 0: there was none.
+    [[nodiscard]] quint64 lastChange() const; ///< The same, without refreshes.
 
     struct Events {
         std::vector<LiveEvent> events; ///< In order.

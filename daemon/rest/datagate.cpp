@@ -60,10 +60,12 @@ bool DataGate::needsData(const Route &route)
     switch (route.access) {
     case Access::Everybody:
     case Access::EverybodyWithoutTls:
+    case Access::WebPage:
     case Access::Members:
-    case Access::AnyToken:
     case Access::Metrics:
         return false;
+    case Access::AnyToken:
+        return route.handler == getOverview; // Without the data, it would show an empty cluster.
     default:
         return !QByteArrayView(route.pattern).startsWith("/cluster/");
     }

@@ -34,6 +34,13 @@ QByteArray laneOfResource(const ApiCall &call, const Route &route)
     return route.handler == postRollout ? call.resource->subject().text() : call.resource->text();
 }
 
+/// Returns whether a route changes nothing, and may take long even for a small request.
+bool isSlowRead(const Route &route)
+{
+    static constexpr std::array handlers{getOverview};
+    return std::ranges::contains(handlers, route.handler);
+}
+
 } // namespace
 
 LargeRequests::LargeRequests(int workers)
@@ -42,11 +49,24 @@ LargeRequests::LargeRequests(int workers)
                .maxLaneBytes = 32 << 20, // Readers can fill two lanes, which must leave room for writers.
                .maxDelay = std::chrono::seconds(10),
                .tasks = "large requests"})
+    , m_slowReads({.name = "reader",
+                   .threads = 2,
+                   .maxLaneBytes = 32 << 20,
+                   .maxDelay = std::chrono::seconds(10),
+                   .tasks = "slow reads"})
 {
+}
+
+void LargeRequests::stop()
+{
+    m_queue.stop();
+    m_slowReads.stop();
 }
 
 bool LargeRequests::takes(const ApiCall &call, const Route &route) const
 {
+    if (isSlowRead(route))
+        return true;
     constexpr qsizetype maxDirectBytes = 32 * 1024; // A few milliseconds, even for YAML.
     // These may run on any thread. The first ones also parse the stored application.
     static constexpr std::array editing{putFile, putFolderFile, deleteFolderFile, patchRecord, postRollout, postCheck};
@@ -111,9 +131,9 @@ void LargeRequests::add(const ApiCall &call, const Route &route)
             std::ignore = responded->tryAcquire(1, int(timer.elapsed()));
     };
     // Readers may send checks and batches, so each of these routes has only one lane.
-    const QByteArray own = laneOfResource(call, route);
+    const QByteArray own = isSlowRead(route) ? QByteArray() : laneOfResource(call, route);
     const QByteArray lane = own.isEmpty() ? QByteArray(route.pattern) : own;
-    if (const auto refusal = m_queue.add(lane, call.request.body.size(), task))
+    if (const auto refusal = (isSlowRead(route) ? m_slowReads : m_queue).add(lane, call.request.body.size(), task))
         task(refusal);
 }
 

@@ -24,10 +24,11 @@ public:
     void addRead(const CheckQueue::Task &task);
     /// Calls a function when the batches that wait now have been submitted. They may contain heartbeats.
     void afterBatches(const std::function<void()> &done) { m_queue.after("/batch", done); }
-    void stop() { m_queue.stop(); }
+    void stop();
 
 private:
     CheckQueue m_queue;
+    CheckQueue m_slowReads; ///< These have their own threads, so that they delay no write.
 };
 
 } // namespace nesoi

@@ -13,6 +13,7 @@
 #include "rest/access/tokenindex.h"
 #include "storage/writer.h"
 #include "store/store.h"
+#include "webpagesettings.h"
 #include "writes/writeroster.h"
 
 #include <QByteArray>
@@ -99,6 +100,7 @@ struct NodeContext {
     Copies copies{}; ///< Options::copies.
     bool acceptsKeepAlives = true; ///< Options::acceptsKeepAlives.
     bool isDev = false; ///< Options::isDev.
+    WebPageSettings webPage{};
     const ChangeCounter *changes = nullptr; ///< Compat(preview): For `behind` and its metrics.
     SchemaChecker *schemaChecker = nullptr;
     LargeRequests *largeRequests = nullptr;

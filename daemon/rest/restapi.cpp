@@ -12,6 +12,7 @@
 #include "rest/handlers/readhandler.h"
 #include "rest/handlers/rollouthandler.h"
 #include "rest/handlers/statuslisthandler.h"
+#include "rest/handlers/webpagehandler.h"
 #include "rest/largerequests.h"
 #include "rest/requestmemory.h"
 #include "rest/writes/httpwrite.h"
@@ -202,10 +203,19 @@ Allowance RestApi::allowance(const Request &request) const
     return allowed;
 }
 
-std::optional<Problem> RestApi::refuse(const Request &request)
+std::optional<Response> RestApi::refuse(const Request &request)
 {
     const auto access = checkAccess(request, matchRoute(request));
-    return access ? checkKindOfBody(request) : std::optional(access.error());
+    const auto problem = access ? checkKindOfBody(request) : std::optional(access.error());
+    return problem ? std::optional(responseToRefusal(request, *problem)) : std::nullopt;
+}
+
+Response RestApi::responseToRefusal(const Request &request, const Problem &problem) const
+{
+    Response response = Response::refusal(problem);
+    if (m_node.webPage.isEnabled)
+        avoidPasswordDialog(request, response);
+    return response;
 }
 
 void RestApi::noteUnhandled(const Request &request, const Response &response)
@@ -270,9 +280,11 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
     handling.route = match.label;
     if (request.head.method == "GET" || request.head.method == "HEAD")
         handling.fields = m_crossOrigin.fields(*request.message);
+    if (request.rule && request.target.path == "/" && m_node.webPage.isEnabled && isNavigation(request))
+        return redirectToWebPage();
     const auto access = checkAccess(request, match);
     if (!access)
-        return Response::refusal(access.error());
+        return responseToRefusal(request, access.error());
     if (isFromWebHook(request)) {
         RequestNote(m_node.audit, request, *access ? (*access)->client() : QByteArray(), RequestNote::Kind::Other)
             .finish(hookLoop());

@@ -37,7 +37,7 @@ public:
     [[nodiscard]] bool mayPrepare(const RequestHead &head) override { return m_authenticator.mayHaveNewJwt(head); }
     [[nodiscard]] bool prepare(const Request &request) override;
     [[nodiscard]] Allowance allowance(const Request &request) const override;
-    [[nodiscard]] std::optional<Problem> refuse(const Request &request) override;
+    [[nodiscard]] std::optional<Response> refuse(const Request &request) override;
     void noteUnhandled(const Request &request, const Response &response) override;
     std::optional<Response> handle(const Request &request, Handling &handling) override;
     void woken() override;
@@ -51,6 +51,7 @@ public:
 
 private:
     [[nodiscard]] Result<TokenPointer, Problem> checkAccess(const Request &request, const RouteMatch &match);
+    [[nodiscard]] Response responseToRefusal(const Request &request, const Problem &problem) const;
     void review(const ApiCall &call, const RouteMatch &match, const std::optional<Response> &response, bool isLarge);
     void respondToWrites(const std::vector<WriteOutcome> &outcomes);
     [[nodiscard]] bool lacksDataFor(const Request &request, const RouteMatch &match);

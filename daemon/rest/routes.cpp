@@ -12,6 +12,7 @@
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
 #include "rest/handlers/statuslisthandler.h"
+#include "rest/handlers/webpagehandler.h"
 #include "secrets/secretversion.h"
 #include "status/nodereports.h"
 #include "writes/writecodec.h"
@@ -104,6 +105,7 @@ constexpr auto routeTable = [] {
         {Get, "/search", Access::Selection, getSearch},
         {Get, "/status", Access::AnyToken, getStatus},
         {Get, "/instances", Access::AnyToken, getInstances},
+        {Get, "/overview", Access::AnyToken, getOverview},
         {Get, "/cluster", Access::AnyToken, getCluster},
         {Post, "/cluster/leave", Access::Administrator, postLeave},
         {Delete, "/cluster/members/{id}", Access::Administrator, deleteMember},
@@ -140,6 +142,8 @@ constexpr auto routeTable = [] {
         {Get, "/secret-keys", Access::Administrator, getSecretKeys},
         {Post, "/secret-keys/reencrypt", Access::Administrator, postReencryption},
         {Get, "/leftovers", Access::Administrator, getLeftovers},
+        {Get, "/ui", Access::WebPage, getWebPage},
+        {Get, "/ui/{file}", Access::WebPage, getWebPageFile},
         {Get, "/", Access::AnyToken, getIndex},
     });
 }();

@@ -5,66 +5,11 @@
 
 #include "rest/streams/eventfilter.h"
 
-#include <QHostInfo>
-#include <QSysInfo>
-#include <QUrl>
-
-#include <algorithm>
-
 namespace nesoi
 {
 
 namespace
 {
-
-Problem foreignPage()
-{
-    return {403, "web-page", "Web pages may only read here: send the request without an Origin header, as curl does."};
-}
-
-Problem unknownHostName(QByteArrayView host)
-{
-    return {421, "unknown-host",
-            "This node does not know the name " + host.toByteArray()
-                + ", so the request may come from a web page that should not have access: use the node's address, or "
-                  "start it with --public-url and this name."};
-}
-
-/// Returns the name in a Host field if it is a DNS name with a dot, in lower case. Otherwise it is an address or a name
-/// of the local network, which no web page can choose.
-QByteArray dnsNameOf(QByteArrayView host)
-{
-    if (host.startsWith('['))
-        return {};
-    QByteArray name = host.first(host.contains(':') ? host.indexOf(':') : host.size()).toByteArray().toLower();
-    if (name.endsWith('.'))
-        name.chop(1);
-    const QByteArrayView last = QByteArrayView(name).sliced(name.lastIndexOf('.') + 1);
-    const bool isAddress = std::ranges::all_of(last, [](char c) { return c >= '0' && c <= '9'; });
-    return name.contains('.') && !isAddress ? name : QByteArray();
-}
-
-/// Refuses all that a web page could send to a development node, which shows its secrets without a token. Unlike
-/// AccessControl::isMisdirected(), this does not depend on recognizing the browser of a page that uses DNS rebinding.
-std::optional<Problem> protectDevNode(const Request &request)
-{
-    const QByteArray site = request.field("Sec-Fetch-Site").value_or(QByteArray());
-    if (request.field("Origin") || site == "cross-site" || site == "same-site")
-        return Problem{403, "web-page", "A development node serves no web pages: send the request with nesoi or curl."};
-    // The public DNS has no names below these two. Containers know their host as host.docker.internal or similar.
-    const QByteArray name = dnsNameOf(request.head.host);
-    if (name.isEmpty() || name.endsWith(".localhost") || name.endsWith(".internal"))
-        return std::nullopt;
-    return Problem{421, "unknown-host",
-                   "A development node is not served under the name " + name + ": use its address, or localhost."};
-}
-
-QByteArrayList ownNames(const QByteArray &publicUrl)
-{
-    const QByteArray machine = QSysInfo::machineHostName().toLower().toUtf8();
-    return {machine, machine + '.' + QHostInfo::localDomainName().toLower().toUtf8(),
-            QUrl::fromEncoded(publicUrl).host(QUrl::EncodeUnicode).toLower().toUtf8()};
-}
 
 Problem noAdministrator(const Token &token)
 {
@@ -177,7 +122,8 @@ std::optional<QByteArray> missingRight(const Token &token, const Request &reques
         break;
     case Access::AnyToken:
     case Access::EachSecret:
-    case Access::Everybody: // These three need no token.
+    case Access::Everybody: // These four need no token.
+    case Access::WebPage:
     case Access::EverybodyWithoutTls:
     case Access::Members:
         break;
@@ -218,7 +164,7 @@ Problem withOtherTokens(Problem problem, const Token *token)
 AccessControl::AccessControl(const NodeContext &node, Authenticator &authenticator)
     : m_node(node)
     , m_authenticator(authenticator)
-    , m_ownNames(ownNames(node.publicUrl))
+    , m_browsers(node)
 {
 }
 
@@ -226,21 +172,18 @@ Result<TokenPointer, Problem> AccessControl::authorize(const Request &request, A
                                                        const std::optional<ResourcePath> &resource)
 {
     const RequestHead &head = request.head;
-    if (auto problem = m_node.isDev ? protectDevNode(request) : std::nullopt)
-        return *std::move(problem);
-    if (!head.isReading() && request.field("Origin"))
-        return foreignPage();
     static const TokenPointer withoutRights = std::make_shared<const Token>();
     const bool isPublic = head.method == "OPTIONS" || needed == Access::Everybody
-        || needed == Access::EverybodyWithoutTls || needed == Access::Members;
+        || needed == Access::EverybodyWithoutTls || needed == Access::Members || needed == Access::WebPage;
     const bool needsToken = !m_node.tokens.isOpen() && !isPublic;
     const QByteArray authorization = needsToken ? authorizationOf(request) : QByteArray();
     const bool hasToken = !authorization.isEmpty();
     auto token = needsToken ? m_authenticator.findToken(request, authorization) : TokenPointer();
     if (!token)
         return token;
-    if (!hasToken && isMisdirected(request))
-        return unknownHostName(head.host);
+    const bool showsNoData = needed == Access::WebPage && head.isReading();
+    if (auto problem = showsNoData ? std::nullopt : m_browsers.check(request, hasToken))
+        return *std::move(problem);
     if (!needsToken)
         return m_node.tokens.isOpen() ? TokenPointer() : withoutRights;
     const auto missing = missingRight(**token, request, needed, resource);
@@ -250,22 +193,6 @@ Result<TokenPointer, Problem> AccessControl::authorize(const Request &request, A
         return missingToken();
     const bool needsAdministrator = needed == Access::Administrator || needed == Access::ResourceOfAdministrator;
     return needsAdministrator ? noAdministrator(**token) : forbidden(**token, *missing);
-}
-
-/// Returns whether the request may come from a web page that pretends that this node is its own origin (DNS rebinding):
-/// its author directs a DNS name to this node's address. So browsers must use a name that the node knows.
-///
-/// All browsers send Accept-Language. Other clients that send it can be told by fields that no page can set: the
-/// console by "Sec-Fetch-Site: none", and Node.js by Sec-Fetch-Mode alone.
-bool AccessControl::isMisdirected(const Request &request) const
-{
-    if (!request.field("Accept-Language") || request.field("Origin")) // With an Origin, CrossOrigin decides.
-        return false;
-    const QByteArray site = request.field("Sec-Fetch-Site").value_or(QByteArray());
-    if (site == "none" || (site.isEmpty() && request.field("Sec-Fetch-Mode")))
-        return false;
-    const QByteArray name = dnsNameOf(request.head.host);
-    return !name.isEmpty() && !m_ownNames.contains(name);
 }
 
 } // namespace nesoi

@@ -6,6 +6,7 @@
 #include "http/requesthandler.h"
 #include "resource/problem.h"
 #include "rest/access/authenticator.h"
+#include "rest/access/browserrules.h"
 #include "rest/nodecontext.h"
 #include "result.h"
 
@@ -20,6 +21,7 @@ namespace nesoi
 enum class Access : quint8 {
     Everybody,
     EverybodyWithoutTls, ///< The same, and plain HTTP is allowed. Neither request nor response may hold a secret.
+    WebPage, ///< Everybody, under any name of the node and from any page. The response must have no stored data.
     Members, ///< No token and no TLS: the handler opens the message with the cluster key.
     AnyToken, ///< Any token. A request without one needs `read` on "/".
     Resource, ///< `read` or `write`, by the method, on the resource or collection with which the path begins.
@@ -60,11 +62,9 @@ public:
                                                           const std::optional<ResourcePath> &resource);
 
 private:
-    [[nodiscard]] bool isMisdirected(const Request &request) const;
-
     const NodeContext &m_node;
     Authenticator &m_authenticator;
-    const QByteArrayList m_ownNames; ///< DNS names of this node, in lower case.
+    const BrowserRules m_browsers;
 };
 
 } // namespace nesoi

@@ -43,9 +43,12 @@ HeaderFields CrossOrigin::fields(const QHttpServerRequest &message) const
 
 void CrossOrigin::addPreflight(Response &response, const QHttpServerRequest &message) const
 {
+    const QByteArray method = message.value("Access-Control-Request-Method");
+    if (method == "POST") // Browsers allow this method even if the response does not list it.
+        return;
     for (const auto &[name, value] : fields(message))
         response.addField(name, value);
-    if (allowed(message).isEmpty() || message.value("Access-Control-Request-Method").isEmpty())
+    if (allowed(message).isEmpty() || method.isEmpty())
         return;
     response.addField("Access-Control-Allow-Methods", "GET, HEAD");
     response.addField("Access-Control-Allow-Headers",

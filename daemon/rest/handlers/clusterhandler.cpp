@@ -9,6 +9,7 @@
 #include "logging.h"
 #include "rest/handlers/handlers.h"
 #include "rest/jsontext.h"
+#include "status/statusservice.h"
 
 #include <QHostAddress>
 #include <QJsonArray>
@@ -135,7 +136,10 @@ std::optional<Response> getCluster(const ApiCall &call)
 {
     const NodeContext &node = call.node;
     const auto backups = node.backups ? std::optional(node.backups->status()) : std::nullopt;
-    return Response{.body = toText(*node.gossip.view(), *node.changes, backups)};
+    Response response{.body = toText(*node.gossip.view(), *node.changes, backups)};
+    const quint64 revision = node.events.lastChange() + node.status->board().revision(); // Both only grow.
+    response.addField("Nesoi-Revision", node.events.run() + '-' + QByteArray::number(revision));
+    return response;
 }
 
 std::optional<Response> postLeave(const ApiCall &call)

@@ -124,6 +124,7 @@ std::optional<Response> getExport(const ApiCall &call);
 std::optional<Response> postImport(const ApiCall &call);
 std::optional<Response> postRestore(const ApiCall &call);
 std::optional<Response> getSearch(const ApiCall &call);
+std::optional<Response> getOverview(const ApiCall &call);
 std::optional<Response> getCluster(const ApiCall &call);
 std::optional<Response> getMetrics(const ApiCall &call);
 std::optional<Response> getPrometheusTargets(const ApiCall &call);

@@ -381,16 +381,13 @@ QJsonObject InstanceList::describeUse(const Instance &instance, const ResourcePa
     return use;
 }
 
-/// Returns the version of the running rollout, or 0.
+/// Returns versionOfCandidate().
 qint64 InstanceList::candidateOf(const ResourcePath &application)
 {
     if (!m_candidates.contains(application)) {
-        const RecordPointer record = m_node.store.find(application.part(ResourceKind::Rollout));
-        if (!record)
+        if (!m_node.store.holds(application.part(ResourceKind::Rollout)))
             return 0;
-        const bool isRunning = rolloutStateOf(record->body()) <= RolloutState::Promoting;
-        m_candidates[application]
-            = isRunning ? parseMoment(plainStringIn(record->body(), "version").toByteArray()).value_or(0) : 0;
+        m_candidates[application] = versionOfCandidate(m_node.store, application);
     }
     return m_candidates[application];
 }
@@ -432,6 +429,13 @@ Result<std::optional<ResourcePath>, Problem> parseStartOfInstances(const Selecti
 }
 
 } // namespace
+
+qint64 versionOfCandidate(const Store &store, const ResourcePath &application)
+{
+    const RecordPointer record = store.find(application.part(ResourceKind::Rollout));
+    const bool isRunning = record && rolloutStateOf(record->body()) <= RolloutState::Promoting;
+    return isRunning ? parseMoment(plainStringIn(record->body(), "version").toByteArray()).value_or(0) : 0;
+}
 
 Response evaluateInstances(const NodeContext &node, const Read &read)
 {

@@ -15,4 +15,7 @@ std::optional<Response> getInstances(const ApiCall &call);
 /// Returns the latest list for a read with Read::instances. A large list takes long, so another thread renews it.
 [[nodiscard]] Response evaluateInstances(const NodeContext &node, const Read &read);
 
+/// Returns the version of an application's running rollout, in microseconds since 1970, or 0.
+[[nodiscard]] qint64 versionOfCandidate(const Store &store, const ResourcePath &application);
+
 } // namespace nesoi

@@ -16,21 +16,50 @@ using namespace Qt::StringLiterals;
 namespace nesoi
 {
 
+namespace
+{
+
+/// Returns those paths of ?writable= that the client may change. For a collection, one of its members is enough.
+Result<QJsonArray, Problem> findWritablePaths(const ApiCall &call)
+{
+    QJsonArray writable;
+    for (const QByteArray &text : call.target.values("writable")) {
+        const auto path = ResourcePath::parse(text);
+        if (!path)
+            return badParameter("writable", "the path of a resource or a collection, such as /app/NAME");
+        const AccessRules &rules = call.access ? call.access->rules : AccessRules::everything();
+        if (path->isRecord() ? rules.allows(Right::Write, path->text())
+                             : rules.allowsSomeBelow(path->text(), Right::Write))
+            writable.append(QString::fromLatin1(path->text()));
+    }
+    return writable;
+}
+
+} // namespace
+
 std::optional<Response> getIndex(const ApiCall &call)
 {
     QJsonArray resources;
     for (const Route &route : routes()) {
         const QString path = QString::fromLatin1(route.pattern);
         const bool isForClient = route.access != Access::Members && route.access != Access::Administrator
-            && route.access != Access::EachSecret && (call.access || path != u"/tokens");
+            && route.access != Access::EachSecret && route.access != Access::WebPage
+            && (call.access || path != u"/tokens");
         if (isForClient && path != u"/" && !path.contains(u'{') && !resources.contains(path))
             resources.append(path);
     }
     QJsonObject index{{u"name"_s, u"nesoi"_s}, {u"version"_s, u"" NESOI_VERSION ""_s}, {u"resources"_s, resources}};
     if (call.request.field("Accept").value_or(QByteArray()).contains("text/html"))
-        index[u"help"_s] = u"This is the REST API, which /openapi.json describes. Nesoi has no web interface: use the "
-                           "desktop console nesoi-admin, or the client nesoi. The manual begins at docs/README.md, in "
-                           "the source or below /usr/share/doc/nesoid."_s;
+        index[u"help"_s] = u"This is the REST API, which /openapi.json describes. You can also use the client nesoi, "
+                           "or the desktop console nesoi-admin. The manual begins at docs/README.md, in the source or "
+                           "below /usr/share/doc/nesoid."_s;
+    if (call.node.webPage.isEnabled)
+        index[u"page"_s] = QString::fromLatin1(call.baseUrl() + "/ui/");
+    const auto writable = findWritablePaths(call);
+    if (!writable)
+        return Response::of(writable.error());
+    if (call.target.value("writable"))
+        index[u"writable"_s] = *writable;
     if (call.access) {
         const Token &token = *call.access;
         QJsonObject shown{{u"allow"_s, QJsonDocument::fromJson(token.rules.print()).object()},
