@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Shows the view of the present address inside the frame of the page, or the sign-in if the node asks for a token.
+
+import { forgetResponses, hasStatus } from './api.js';
+import { confirmAction } from './dialog.js';
+import { element, render } from './dom.js';
+import { allDrafts } from './drafts.js';
+import { Follower } from './follower.js';
+import { finishSignIn } from './openid.js';
+import { events, ownName, page } from './page.js';
+import { viewAt } from './routes.js';
+import { currentSession, setSession } from './session.js';
+import { SignInForm } from './signin.js';
+import { forgetAll } from './storage.js';
+import { button, errorNotice, notice } from './widgets.js';
+
+const root = /** @type {HTMLElement} */ (document.getElementById('page'));
+
+/** @type {Follower | null} */
+let follower = null;
+/** While it is set, it replaces the view. @type {SignInForm | null} */
+let signInForm = null;
+/** The last view, which stays on the screen while the next one loads. @type {import('./dom.js').Content} */
+let lastContent = null;
+
+function hasUnsentDraft() {
+  return allDrafts().some(({ change }) => !change);
+}
+
+function navigate() {
+  follower?.stop();
+  forgetResponses();
+  for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+  [signInForm, page.outcome] = [null, null];
+  let isNew = true;
+  const current = new Follower(viewAt(location.hash), () => {
+    const { view, error } = current;
+    if (hasStatus(error, 401)) return askToSignIn(currentSession() && error);
+    if (view.address && view.address !== location.hash) history.replaceState(null, '', view.address);
+    draw();
+    if (isNew) {
+      scrollTo(0, 0);
+      if (!root.contains(document.activeElement)) document.querySelector('main')?.focus({ preventScroll: true });
+    }
+    isNew = false;
+  });
+  follower = current;
+  draw();
+}
+
+/** @param {unknown} cause */
+function askToSignIn(cause) {
+  follower?.stop();
+  for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+  setSession(undefined);
+  [page.index, page.outcome, lastContent] = [{}, null, null];
+  signInForm = new SignInForm(cause, navigate);
+  draw();
+  document.querySelector('input')?.focus();
+}
+
+function signOut() {
+  const leave = async () => {
+    forgetAll();
+    location.reload();
+  };
+  if (!hasUnsentDraft()) return leave();
+  return confirmAction({
+    title: 'Sign out',
+    text: `This discards your edits of ${[...new Set(allDrafts().map(({ application }) => application))].join(', ')}.`,
+    action: 'Discard and sign out',
+    isDestructive: true,
+  }, leave);
+}
+
+function account() {
+  const session = currentSession();
+  const { token, other_tokens: others } = page.index;
+  if (page.cluster?.open) return element('span.muted', {}, 'Open node');
+  if (!session) return button('Sign in', () => askToSignIn(null), '.small');
+  /** @param {Event} event */
+  const onchange = (event) => {
+    setSession({ ...session, name: /** @type {HTMLSelectElement} */ (event.target).value });
+    navigate();
+  };
+  return [
+    token && others && element('select', { 'aria-label': 'Act with the token', value: token.name, onchange },
+      [token.name, ...others].sort().map((name) => element('option', {}, name))),
+    element('span.person', {}, others ? token?.subject : ownName()),
+    button('Sign out', signOut, '.small'),
+  ];
+}
+
+/**
+ * Returns what the page says about its node.
+ * @param {Follower} follower
+ * @returns {{tone: import('./widgets.js').Tone, label: string, text?: string}}
+ */
+function connectionOf({ error, confirmedAt }) {
+  if (error && (confirmedAt || hasStatus(error, 0))) {
+    const since = confirmedAt ? ` This is the last known state, from ${confirmedAt.toLocaleTimeString('en-GB')}.` : '';
+    const text = `${error instanceof Error ? error.message : error}${since} The page keeps trying.`;
+    return { tone: 'bad', label: hasStatus(error, 0) ? 'Unreachable' : 'Not current', text };
+  }
+  if (page.cluster?.stale) {
+    return { tone: 'warning', label: 'Stale', text: 'This node is stale, so it may lack the latest changes. Open another node.' };
+  }
+  if (page.cluster?.cut_off) {
+    const text = 'This node is cut off from the majority. It may lack changes, rollouts do not advance here, and what you '
+      + 'change here can be overwritten later.';
+    return { tone: 'warning', label: 'Cut off', text };
+  }
+  return page.cluster ? { tone: 'good', label: 'Live' } : { tone: 'neutral', label: 'Connecting' };
+}
+
+function outcomeMessage() {
+  const dismiss = () => {
+    page.outcome = null;
+    draw();
+  };
+  const { outcome } = page;
+  return element('div.outcome', { role: 'status' }, outcome && notice(outcome.warnings.length > 0 ? 'warning' : 'good',
+    element('div', {}, [outcome.text, ...outcome.warnings].map((text) => element('p', {}, text))),
+    button('Dismiss', dismiss, '.small')));
+}
+
+function draw() {
+  if (signInForm || !follower) {
+    document.title = 'Sign in · Nesoi';
+    return render(root, element('main.centered', {}, signInForm?.show()));
+  }
+  const { view, error, confirmedAt } = follower;
+  const { tone, label, text } = connectionOf(follower);
+  const isLoading = !confirmedAt && !error;
+  if (confirmedAt) lastContent = element('div.view', { key: view.title }, view.show());
+  else if (error) lastContent = element('div.view', {}, element('h1', {}, view.title), !text && errorNotice(error));
+  document.title = `${view.title} · Nesoi`;
+  return render(root, [
+    element('header', {}, element('div', {},
+      element('a.brand', { href: '#/' }, element('img', { src: 'icon.svg', alt: '', width: 28, height: 28 }), 'Nesoi'),
+      page.cluster?.cluster !== 'nesoi' && page.cluster && element('span.tag', {}, page.cluster.cluster),
+      element(`span.connection.${tone}`, { title: page.cluster?.self.address }, label),
+      element('div.actions', {}, account()))),
+    element(error && confirmedAt ? 'main.outdated' : 'main', { tabindex: -1, 'aria-busy': String(isLoading) },
+      element('div.banner', { role: 'alert' }, text && notice(tone, text)),
+      outcomeMessage(),
+      element('div', { inert: isLoading }, lastContent ?? element('p.muted', {}, 'Loading…'))),
+  ]);
+}
+
+events.addEventListener('redraw', draw);
+events.addEventListener('navigate', navigate);
+events.addEventListener('reload', () => {
+  follower?.reload();
+  draw();
+});
+addEventListener('hashchange', navigate);
+document.addEventListener('visibilitychange', () => document.hidden || follower?.reload());
+addEventListener('beforeunload', (event) => {
+  if (hasUnsentDraft() && !signInForm?.isLeaving) event.preventDefault();
+});
+
+try {
+  const tokens = await finishSignIn();
+  if (tokens) setSession(tokens);
+  navigate();
+} catch (error) {
+  askToSignIn(error);
+}

@@ -1,0 +1,181 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Shows a new version of an application before it is written, and then stores it or rolls it out. Dry runs tell which of
+// the two the node allows.
+
+import { ApiError, doubtsOf, hasStatus, send, warningsOf, write } from './api.js';
+import { element } from './dom.js';
+import { addressOf, announce, redraw, reload } from './page.js';
+import { isChangeInProgress } from './status.js';
+import { button, card, cardBody, counted, errorNotice, field, notice, warningNotices } from './widgets.js';
+
+/**
+ * @import {Query} from './api.js'
+ * @import {ApplicationFrame} from './application.js'
+ * @import {Comparison} from './differences.js'
+ * @import {Proposal, Rollout} from './types.js'
+ *
+ * @typedef {object} Candidate
+ * @property {string} document The whole application, as text. Parsing it would change its numbers and its order.
+ * @property {string | null} etag Of the version that it replaces; null if there is none.
+ * @property {Comparison} comparison It has a result.
+ *
+ * @typedef {{refusal?: ApiError, warnings: string[], record?: Partial<Rollout & Proposal>}} Forecast
+ */
+
+/** @param {Partial<Rollout & Proposal>} record */
+function describePlan({ steps, bake, approvals }) {
+  if (steps) {
+    const sizes = steps.map((hosts) => hosts.length.toLocaleString('en')).join(', then ');
+    return `A rollout tries the change on ${sizes} of the instances, and watches each step for ${bake} s.`;
+  }
+  return approvals ? `The rollout starts after ${counted(approvals, 'approval')}.` : 'The leader checks the proposal first.';
+}
+
+export class Review {
+  reason = '';
+  /** Is called with each new reason. @type {(reason: string) => void} */
+  onReason = () => {};
+  /** Gets the id of the proposal or rollout, or nothing if the version is stored. @type {(change?: string) => void} */
+  onSent = () => {};
+  isBusy = false;
+  #frame;
+  #options = { steps: '', bake: '', allow_untested: false };
+  /** @type {Forecast | null} */
+  #store = null;
+  /** @type {Forecast | null} */
+  #rollout = null;
+  #latestForecast = 0;
+  /** @type {unknown} */
+  #error = null;
+
+  /**
+   * @param {ApplicationFrame} frame
+   * @param {Candidate} candidate
+   */
+  constructor(frame, candidate) {
+    this.#frame = frame;
+    this.candidate = candidate;
+  }
+
+  /** Asks the node what each of the two writes would do. */
+  async load() {
+    const number = ++this.#latestForecast;
+    const forecasts = await Promise.all([this.#forecast(false), this.#forecast(true)]);
+    if (number === this.#latestForecast) [this.#store, this.#rollout] = forecasts;
+  }
+
+  /** @param {boolean} rollsOut */
+  #request(rollsOut) {
+    const { document: body, etag, comparison } = this.candidate;
+    const { pins: pin, restore } = comparison.result ?? {};
+    /** @type {Query} */
+    const query = rollsOut ? { document: true, pin, ...this.#options } : { pin, restore };
+    /** @type {Record<string, string>} */
+    const headers = etag ? { 'If-Match': etag } : { 'If-None-Match': '*' };
+    const { path } = this.#frame;
+    return { method: rollsOut ? 'POST' : 'PUT', path: rollsOut ? `${path}/rollout` : path, query, headers, body };
+  }
+
+  /**
+   * @param {boolean} rollsOut
+   * @returns {Promise<Forecast>}
+   */
+  async #forecast(rollsOut) {
+    if (rollsOut && this.candidate.comparison.result?.restore) {
+      return { refusal: new ApiError('This version is from an old release, and a rollout would change it.'), warnings: [] };
+    }
+    const { method, path, ...options } = this.#request(rollsOut);
+    try {
+      const reply = await send(method, `/dry-run${path}`, options);
+      /** @type {Partial<Rollout & Proposal> & {warnings?: {text: string}[]}} */
+      const record = rollsOut ? JSON.parse(reply.text) : {};
+      return { record, warnings: [...warningsOf(reply), ...record.warnings?.map(({ text }) => text) ?? []] };
+    } catch (error) {
+      if (!(error instanceof ApiError) || hasStatus(error, 0, 401, 503)) throw error;
+      return { refusal: error, warnings: [] };
+    }
+  }
+
+  /** @param {boolean} rollsOut */
+  async #send(rollsOut) {
+    if (this.isBusy) return;
+    [this.isBusy, this.#error] = [true, null];
+    redraw();
+    try {
+      const { method, path, ...options } = this.#request(rollsOut);
+      const reply = await write(method, path, { ...options, reason: this.reason.trim() });
+      const { id, version } = rollsOut ? JSON.parse(reply.text) : { id: undefined, version: undefined };
+      this.onSent(id ?? version);
+      const known = [...this.#store?.warnings ?? [], ...this.#rollout?.warnings ?? []];
+      const warnings = [...warningsOf(reply).filter((warning) => !known.includes(warning)), ...doubtsOf(reply)];
+      if (!rollsOut) announce('The change is stored.', warnings, addressOf(`${path}/instances`));
+      else if (id) announce('The change is proposed. Send this page to an approver.', warnings, addressOf(path, { proposal: id }));
+      else announce('The rollout has started.', warnings, addressOf(path, { version: version.replaceAll(/\D/g, '') }));
+    } catch (error) {
+      this.#error = error;
+      reload();
+    }
+    this.isBusy = false;
+    redraw();
+  }
+
+  /** @param {string[]} knownWarnings */
+  show(knownWarnings = []) {
+    const { comparison } = this.candidate;
+    const [store, rollout] = [this.#store, this.#rollout];
+    if (!store || !rollout) return null;
+    const warnings = [...knownWarnings, ...comparison.result?.warnings ?? [], ...store.warnings, ...rollout.warnings];
+    const isRefusedAlike = store.refusal && (store.refusal.message === rollout.refusal?.message || !this.candidate.etag);
+    /**
+     * @param {string} label
+     * @param {boolean} rollsOut
+     * @param {string} look
+     */
+    const action = (label, rollsOut, look) =>
+      comparison.result && button(label, () => this.#send(rollsOut), look, { 'aria-disabled': String(this.isBusy) });
+    /** @param {string} reason */
+    const setReason = (reason) => this.onReason(this.reason = reason);
+    return [
+      card('Differences', comparison.secretsButton(), comparison.show()),
+      card('Make the change', null, cardBody(
+        warningNotices(warnings),
+        !store.refusal && this.#frame.entries.some(isChangeInProgress)
+          && notice('warning', 'Another change is in progress. Storing this one ends it.'),
+        isRefusedAlike ? errorNotice(store.refusal) : [
+          field('Reason', this.reason, setReason, { maxlength: 1000, placeholder: 'Why do you change it?' }),
+          this.candidate.etag && this.#optionFields(),
+          this.candidate.etag && element('p.muted', {}, rollout.record
+            ? describePlan(rollout.record)
+            : `It cannot be rolled out: ${rollout.refusal?.message}`),
+          element('p.muted', {}, store.refusal
+            ? `It cannot be stored directly: ${store.refusal.message}`
+            : 'Storing it gives it to the instances without a trial.'),
+          errorNotice(this.#error),
+          element('div.actions', {},
+            rollout.record && action(rollout.record.id ? 'Propose' : 'Roll out', true, '.primary'),
+            !store.refusal && action('Store', false, rollout.record ? '' : '.primary'))])),
+    ];
+  }
+
+  #optionFields() {
+    const options = this.#options;
+    /** @param {Event} event */
+    const onchange = (event) => {
+      options.allow_untested = /** @type {HTMLInputElement} */ (event.target).checked;
+      reload();
+    };
+    /** @param {'steps' | 'bake'} name */
+    const setter = (name) => (/** @type {string} */ value) => {
+      options[name] = value;
+      reload();
+    };
+    return element('details', {}, element('summary', {}, 'Options of the rollout'),
+      element('div.options', {},
+        field('Steps', options.steps, setter('steps'), { placeholder: 'Such as 1,50%' }),
+        field('Bake time in seconds', options.bake, setter('bake'), { inputmode: 'numeric' }),
+        element('label.check', {}, element('input', { type: 'checkbox', checked: options.allow_untested, onchange }),
+          'Store the change untested if no instance can try it')));
+  }
+}

@@ -1,0 +1,160 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// The view of a service: its hosts with their endpoints, and its web-hooks.
+
+import { doubtsOf, hasStatus, read, readIfVisible, warningsOf, write } from './api.js';
+import { confirmAction } from './dialog.js';
+import { element } from './dom.js';
+import { fleetOfList, instancesPerPage, labelTags, listEnd, stateCell, versionCell } from './instances.js';
+import { addressOf, announce, mayWrite } from './page.js';
+import { entryList } from './status.js';
+import { badge, button, card, cardBody, counted, field, form, heading, nameOf, table, timeAgo } from './widgets.js';
+
+/**
+ * @import {View} from './page.js'
+ * @import {Hook, Host, Instance, Instances, StatusEntry} from './types.js'
+ */
+
+/** @param {string} text An endpoint, which may be any text. Only a plain web address becomes a link. */
+function endpointLink(text) {
+  const url = URL.parse(text);
+  const isLink = url && ['http:', 'https:'].includes(url.protocol) && !url.username && !url.password;
+  return isLink ? element('a', { href: url.href, target: '_blank', rel: 'noreferrer' }, text) : element('bdi', {}, text);
+}
+
+/** @param {Hook} hook */
+function deliveryCell({ failures, last_delivery: time, last_status: status }) {
+  if (!time) return element('span.muted', {}, 'No delivery is known');
+  return [failures ? badge('bad', counted(failures, 'failure')) : badge('good', 'delivered'), ' ',
+    element('span.muted', {}, timeAgo(time), ` · ${typeof status === 'number' ? `HTTP status ${status}` : status}`)];
+}
+
+/** @param {string} host Its path. */
+function takeOutOfService(host) {
+  confirmAction({
+    title: `Take ${nameOf(host)} out of service`,
+    text: 'Discovery leaves the host out until it is put back. Its program keeps running.',
+    action: 'Take out of service',
+    isDestructive: true,
+    reason: 'optional',
+  }, async (reason) => {
+    const reply = await write('PUT', `${host}/maintenance`, { reason });
+    announce(`${nameOf(host)} is out of service.`, [...warningsOf(reply), ...doubtsOf(reply)]);
+  });
+}
+
+/** @param {string} host */
+function putBack(host) {
+  confirmAction({
+    title: `Put ${nameOf(host)} back in service`,
+    text: 'Discovery lists the host again while it is alive.',
+    action: 'Put back',
+    reason: 'optional',
+  }, async (reason) => {
+    const reply = await write('DELETE', `${host}/maintenance`, { reason })
+      .catch((error) => (hasStatus(error, 404) ? null : Promise.reject(error))); // It is already back.
+    announce(`${nameOf(host)} is back in service.`, reply ? doubtsOf(reply) : []);
+  });
+}
+
+/** @implements {View} */
+export class Service {
+  maxAge = 15; // The node does not count the deliveries of web-hooks as changes.
+  #path;
+  #after;
+  /** The only host that the view lists, or null. */
+  #host;
+  #typedHost;
+  /** @type {Instances} */
+  #list = { instances: [], incomplete: [] };
+  /** @type {Map<string, Host>} */
+  #hosts = new Map();
+  /** @type {Record<string, {reason?: string}>} */
+  #maintenance = {};
+  /** Null if the token may not read them. @type {Record<string, Hook> | null} */
+  #hooks = null;
+  /** @type {StatusEntry[]} */
+  #entries = [];
+
+  /**
+   * @param {string} path
+   * @param {URLSearchParams} query
+   */
+  constructor(path, query) {
+    this.title = path;
+    this.paths = [path];
+    this.#path = path;
+    this.#after = query.get('after');
+    this.#host = query.get('host');
+    this.#typedHost = this.#host ?? '';
+  }
+
+  async load() {
+    const path = this.#path;
+    const limit = instancesPerPage;
+    const [list, hosts, maintenance, hooks, status] = await Promise.all([
+      read('/instances', { path: this.#host ? `${path}/${this.#host}` : path, limit, after: this.#after }),
+      read(path, { limit, after: this.#after && nameOf(this.#after), prefix: this.#host }),
+      readIfVisible('/maintenance', { prefix: `${path}/` }),
+      readIfVisible(`${path}/web-hooks`),
+      read('/status', { path, limit: 50 }),
+    ]);
+    this.#list = list;
+    this.#hosts = new Map(Object.entries(hosts));
+    this.#maintenance = maintenance ?? {};
+    this.#hooks = hooks;
+    this.#entries = status.entries;
+  }
+
+  show() {
+    const isWhole = !this.#after && !this.#host;
+    const find = () => location.assign(addressOf(this.#path, { host: this.#typedHost.trim() }));
+    const columns = ['Host', 'State', 'Endpoints', 'Applications', ...mayWrite(this.#path) ? ['Action'] : []];
+    return [
+      heading('Service', nameOf(this.#path), isWhole && fleetOfList(this.#list, '')),
+      this.#entries.length > 0 && card('Status', null, entryList(this.#entries)),
+      card('Hosts',
+        [(this.#list.next || !isWhole) && form('.inline', find,
+          field('Host', this.#typedHost, (value) => (this.#typedHost = value), { pattern: String.raw`[\w.\-]*` }),
+          element('button.button', {}, 'Find')),
+        this.#host && element('a.button', { href: addressOf(this.#path) }, 'All hosts')],
+        this.#list.instances.length === 0
+          ? cardBody(element('p.muted', {}, this.#host ? 'There is no such host.' : 'No host is registered.'))
+          : table(columns, this.#list.instances.map((instance) =>
+            ({ key: instance.host, cells: this.#cells(instance).slice(0, columns.length) }))),
+        listEnd(this.#list, this.#path, this.#after)),
+      card('Web-hooks', null, this.#hookList()),
+    ];
+  }
+
+  /** @param {Instance} instance */
+  #cells(instance) {
+    const name = nameOf(instance.host);
+    const host = this.#hosts.get(name);
+    const reason = this.#maintenance[`${instance.host}/maintenance`]?.reason;
+    return [
+      [element('strong', {}, name), host?.master === true && [' ', badge('info', 'master')], labelTags(instance)],
+      [stateCell(instance), instance.out_of_service && (reason || instance.state !== 'disabled')
+        && element('p.detail', {}, 'Out of service', reason && [': ', element('bdi', {}, reason)])],
+      Object.entries(host?.endpoints ?? {}).map(([kind, text]) =>
+        element('p', {}, element('span.muted', {}, kind), ' ', endpointLink(text))),
+      Object.entries(instance.applications).map(([path, use]) =>
+        element('p', {}, element('a', { href: addressOf(path) }, nameOf(path)), ' ', versionCell(use))),
+      instance.out_of_service
+        ? button('Put back…', () => putBack(instance.host), '.small', { 'aria-label': `Put back ${name}` })
+        : host && button('Take out…', () => takeOutOfService(instance.host), '.small', { 'aria-label': `Take out ${name}` }),
+    ];
+  }
+
+  #hookList() {
+    if (!this.#hooks) return cardBody(element('p.muted', {}, 'Your token may not read them.'));
+    const rows = Object.entries(this.#hooks).map(([name, hook]) => ({
+      key: name,
+      cells: [element('strong', {}, name), hook.endpoint.replace(/\/\/[^/]*@/, '//***@'), deliveryCell(hook)],
+    }));
+    return rows.length > 0
+      ? table(['Name', 'Receiver', 'Last delivery'], rows)
+      : cardBody(element('p.muted', {}, 'No web-hook watches this service. To add one, use nesoi hook add.'));
+  }
+}
