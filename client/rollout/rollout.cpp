@@ -157,6 +157,7 @@ int followRollout(Nodes &nodes, const std::string &application, const RolloutOpt
     if (proposal && isLatest(*proposal, state)) {
         if (!options.printsJson)
             printOrigin(describeOrigin(nodes, path, *proposal, options.showsSecrets));
+        follower.printLink(proposal->id);
         ProposalFollower proposalFollower(follower, *proposal);
         return options.returnsAtOnce ? proposalFollower.show() : proposalFollower.follow();
     }
@@ -167,6 +168,7 @@ int followRollout(Nodes &nodes, const std::string &application, const RolloutOpt
     if (!options.printsJson)
         printOrigin(describeOrigin(nodes, path, *state, options.showsSecrets));
     follower.warn(*state);
+    follower.printLink(state->proposal, state->version);
     const bool follows = !options.returnsAtOnce && (!state->hasEnded() || isRollingBack(follower, path, *state));
     return follows ? follower.follow(*state) : follower.show(*state);
 }

@@ -7,11 +7,13 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "common/api/instances/hostattributes.h"
+#include "common/api/rollouts/pagelinks.h"
 #include "common/api/rollouts/rolloutrisks.h"
 #include "common/api/rollouts/rolloutstate.h"
 #include "net/refusal.h"
 
 #include <sys/signalfd.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <iterator>
@@ -31,6 +33,7 @@ constexpr std::chrono::seconds batchMargin = 10s; ///< The leader may release a 
 /// Between two inspections of the hosts, for each of them. Each inspection reads their whole services.
 constexpr std::chrono::milliseconds inspectionPausePerHost = 1ms;
 constexpr std::chrono::milliseconds maxInspectionPause = 30s;
+constexpr std::chrono::seconds pageLookupTimeout = 2s;
 constexpr std::size_t maxReportLookups = 50; ///< In one inspection of the hosts
 
 } // namespace
@@ -452,6 +455,24 @@ void RolloutFollower::printLine(const std::string &line)
     m_progress.clear();
     if (!m_printsJson)
         printLines({line});
+}
+
+void RolloutFollower::printLink(std::string_view proposal, std::string_view version)
+{
+    if (m_printsJson || isatty(STDOUT_FILENO) == 0)
+        return;
+    HttpRequest request;
+    request.url = "/";
+    request.timeout = pageLookupTimeout;
+    std::optional<std::string> page;
+    NodeRequest lookup(m_loop, m_nodes); // A link is not worth the search for another node.
+    lookup.sendTo(m_nodes.current, std::move(request), [&page](const HttpResponse &response) {
+        page = response.status == 200 ? parseResponse(response.body).at("page").text : "";
+    });
+    while (!page && m_signal == 0)
+        m_loop.processEvents();
+    if (page && isPageUrl(*page))
+        printLine("In a browser: " + linkToRollout(*page, m_application, proposal, version));
 }
 
 /// Returns the hosts that are not printed yet.

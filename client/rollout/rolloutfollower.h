@@ -73,6 +73,9 @@ public:
     void warn(const RolloutRecord &state);
     /// Prints a line, unless the output is JSON.
     void printLine(const std::string &line);
+    /// Prints the link to a proposal or a rollout, if a terminal shows the output and the node has a web page.
+    /// The arguments are those of linkToRollout().
+    void printLink(std::string_view proposal, std::string_view version = {});
 
     /// Prints the rollout as it is. The exit code is 0 if it runs or was promoted.
     int show(RolloutRecord state);

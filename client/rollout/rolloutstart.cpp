@@ -337,6 +337,7 @@ bool RolloutStarter::isPending(const RolloutRecord &state) const
 RolloutResult RolloutStarter::follow(const RolloutRecord &state)
 {
     m_follower.warn(state);
+    m_follower.printLink(state.proposal, state.version);
     if (m_options.returnsAtOnce)
         return {.exitCode = m_follower.show(state), .isPending = !state.hasEnded()};
     return {m_follower.follow(state)};
@@ -347,6 +348,7 @@ RolloutResult RolloutStarter::follow(const ProposalRecord &proposal)
     if (m_proposesUntested && hasProblemType(m_preview, "no-instances"))
         log("Warning: no instance of " + m_path + " can try the change, so it will be stored without a rollout. "
             + onlySrvNote);
+    m_follower.printLink(proposal.id);
     ProposalFollower follower(m_follower, proposal);
     if (m_options.returnsAtOnce)
         return {.exitCode = follower.show(),
