@@ -186,6 +186,14 @@ QByteArray urlForReceivers(const Options &options, const GossipService &gossip)
     return urlScheme(options) + "://" + ownAddressIn(*gossip.view()).toText();
 }
 
+/// Returns the URL of the web page for links in chat messages, or nothing. Without --public-url, the node does not know
+/// an address that browsers can reach.
+QByteArray pageForChats(const Options &options)
+{
+    return options.webPage.isEnabled && !options.publicUrl.isEmpty() ? QByteArray(options.publicUrl + "/ui/")
+                                                                     : QByteArray();
+}
+
 /// The keys of the cluster and of the secrets.
 struct KeyParts {
     explicit KeyParts(ClusterKeys keys)
@@ -415,6 +423,7 @@ struct BackgroundParts {
                  .security = keys.security,
                  .memory = port.budget.memory,
                  .publicUrl = [&options, &cluster] { return urlForReceivers(options, cluster.gossip); },
+                 .page = pageForChats(options),
                  .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
                             .timeoutMs = options.hookTimeoutMs,
                             .policy = hookPolicy,

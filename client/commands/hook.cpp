@@ -34,6 +34,7 @@ struct HookOptions {
     std::string secretFile;
     std::string authorizationFile;
     bool reportsHeartbeats = false;
+    bool wantsLinks = false;
     bool showsSecrets = false;
 
     [[nodiscard]] bool hasPrefix() const { return owner.ends_with('*'); }
@@ -158,6 +159,8 @@ Result<ConfigValue, Error> readNewHook(const HookOptions &options)
     }
     if (options.reportsHeartbeats)
         hook["refreshes"] = jsonBoolean(true);
+    if (options.wantsLinks)
+        hook["nesoi_links"] = jsonBoolean(true);
     return jsonObject(hook);
 }
 
@@ -415,6 +418,7 @@ Command makeHookAddCommand(CommonOptions &common)
          .completion = {Completion::Kind::Files},
          .refusesEmptyValue = true},
         {"--refreshes", &options->reportsHeartbeats, "Also notifies it of the heartbeats of hosts"},
+        {"--links", &options->wantsLinks, "Adds links to the web page to the messages of a chat"},
         reasonOption(common),
         copiesOption(common),
     };

@@ -3,11 +3,13 @@
 
 #include "hooks/chatmessage.h"
 
+#include "common/api/rollouts/pagelinks.h"
 #include "resource/canonicaljson.h"
 
 #include <QStringList>
 
 #include <algorithm>
+#include <vector>
 
 using namespace Qt::StringLiterals;
 
@@ -18,6 +20,7 @@ namespace
 {
 
 constexpr qsizetype maxNotesSize = 1600; ///< With the other lines, a message stays below Discord's 2,000 characters.
+constexpr qsizetype maxLinksSize = 800; ///< They take their room from the notes.
 constexpr qsizetype maxQuotedSize = 140; ///< The longest path of a subject fits.
 constexpr qsizetype maxQuotedReasonSize = 300;
 
@@ -161,7 +164,7 @@ private:
 };
 
 /// Returns the lines that fit. Notes with priority come first, then the newest ones.
-QStringList linesOfNotes(const ChatSentences &sentences, const ChatNotes &all)
+QStringList linesOfNotes(const ChatSentences &sentences, const ChatNotes &all, qsizetype maxSize)
 {
     QStringList lines(std::ssize(all.notes));
     qsizetype size = 0;
@@ -169,7 +172,7 @@ QStringList linesOfNotes(const ChatSentences &sentences, const ChatNotes &all)
         for (qsizetype i = lines.size() - 1; i >= 0; --i) {
             const ChatNote &note = all.notes[size_t(i)];
             const QString line = note.hasPriority() == hasPriority ? sentences.lineOf(note) : QString();
-            if (!line.isEmpty() && size + line.size() < maxNotesSize) {
+            if (!line.isEmpty() && size + line.size() < maxSize) {
                 lines[i] = line;
                 size += line.size() + 1;
             }
@@ -202,23 +205,91 @@ QByteArray headlineOf(const ChatMessage &message)
     return isOfService ? "Nesoi: a service has changed" : "Nesoi: an application has changed";
 }
 
+struct ChatLink {
+    QByteArray label{};
+    std::string url{};
+};
+
+/// Returns the links of a message, the most important one first. The page shows only the latest proposal and rollout,
+/// so earlier ones get no link.
+std::vector<ChatLink> linksOf(const ChatMessage &message)
+{
+    const std::string_view page = asStd(message.page);
+    const std::string_view path = asStd(message.subject.text());
+    if (message.subject.kind() == ResourceKind::Service)
+        return {{"Open the service", linkToResource(page, path)}};
+    if (path.ends_with('*')) // The test of a web-hook for a prefix.
+        return {{"Open the overview", std::string(page)}};
+    if (message.notes.notes.empty())
+        return {{"Open the application", linkToResource(page, path)}};
+    ChatLink proposal{"Open the proposal"};
+    ChatLink rollout{"Open the rollout"};
+    ChatLink history{"Open the history"};
+    for (const ChatNote &note : message.notes.notes) {
+        if (!note.rollout.isEmpty())
+            rollout.url = linkToRollout(page, path, asStd(note.proposal), asStd(note.rollout));
+        else if (!note.proposal.isEmpty())
+            proposal.url = linkToRollout(page, path, asStd(note.proposal));
+        else
+            history.url = linkToHistory(page, path);
+    }
+    if (proposal.url == rollout.url)
+        proposal.url.clear();
+    std::vector links{proposal, rollout, history};
+    std::erase_if(links, [](const ChatLink &link) { return link.url.empty(); });
+    return links;
+}
+
+/// Returns the links in the markup of a chat service. A link that does not fit is left out, and never cut.
+QByteArray lineOfLinks(const ChatMessage &message, ChatService service)
+{
+    QByteArray line;
+    if (message.page.isEmpty())
+        return line;
+    for (const ChatLink &link : linksOf(message)) {
+        // The path of --public-url may have characters that would end the link, such as a parenthesis. Its own
+        // escapes must stay as they are.
+        const QByteArray url = toByteArray(link.url).toPercentEncoding(":/?#[]=@+,;!$").replace("%25", "%");
+        QByteArray next = line.isEmpty() ? "" : " \u00b7 ";
+        if (service == ChatService::Slack)
+            next += '<' + url + '|' + link.label + '>';
+        else
+            next += '[' + link.label + "](" + url + ')';
+        if (line.size() + next.size() <= maxLinksSize)
+            line += next;
+    }
+    return line;
+}
+
+/// Returns what follows the block with users' text. That block is plain text, so the links need one of their own.
+QByteArray endOfSlackMessage(const QByteArray &links)
+{
+    if (links.isEmpty())
+        return "]}";
+    return R"(, {"type": "section", "text": {"type": "mrkdwn", "text": )" + jsonString(links)
+        + R"(, "verbatim": true}}], "unfurl_links": false, "unfurl_media": false})";
+}
+
 } // namespace
 
 QByteArray ChatMessage::print(ChatService service) const
 {
     const ChatSentences sentences(service, subject);
-    QStringList lines = linesOfNotes(sentences, notes);
+    const QByteArray links = lineOfLinks(*this, service);
+    QStringList lines = linesOfNotes(sentences, notes, maxNotesSize - links.size());
     if (lines.isEmpty())
         lines << u"This is a test of a web-hook of %1."_s.arg(sentences.subject());
     if (subject.kind() == ResourceKind::Service)
         lines << u"Hosts in service: %1 of %2."_s.arg(hostsInService).arg(hosts);
     lines << u"Cluster: "_s + sentences.quoted(cluster);
+    if (!links.isEmpty() && service != ChatService::Slack)
+        lines << QString::fromUtf8(links);
     const QByteArray text = jsonString(lines.join(u'\n').toUtf8());
     switch (service) {
     case ChatService::Slack: // `text` is only for notifications. Slack would look for links in it.
         return R"({"text": )" + jsonString(headlineOf(*this))
             + R"(, "blocks": [{"type": "section", "text": {"type": "plain_text", "text": )" + text
-            + R"(, "emoji": false}}]})";
+            + R"(, "emoji": false}})" + endOfSlackMessage(links);
     case ChatService::Mattermost:
         return R"({"text": )" + text + '}';
     case ChatService::Discord:

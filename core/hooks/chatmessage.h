@@ -21,6 +21,7 @@ struct ChatMessage {
     ChatNotes notes{}; ///< None: it is a test.
     qsizetype hosts = 0; ///< Of a service.
     qsizetype hostsInService = 0;
+    QByteArray page{}; ///< The URL of the web page, to which the message links. Empty: it has no links.
 
     /// Returns the body of the request. Users' text in it can neither mention anyone, nor link or format anything.
     [[nodiscard]] QByteArray print(ChatService service) const;

@@ -141,16 +141,18 @@ std::optional<ChatNote> noteOfRollout(const Store &store, const Record &record, 
     if (!rollout)
         return std::nullopt;
     const NoteKind kind = kindOfRolloutNote(record.body());
-    if (kind == NoteKind::RolloutAborted)
-        return noteBy(kind, record);
-    ChatNote note{.kind = kind, .client = rollout->client, .reason = rollout->reason};
+    ChatNote note = kind == NoteKind::RolloutAborted
+        ? noteBy(kind, record)
+        : ChatNote{.kind = kind, .client = rollout->client, .reason = rollout->reason};
+    note.proposal = rollout->proposal;
+    note.rollout = rollout->version();
     const ResourcePath &path = rollout->candidate.path;
     if (kind == NoteKind::RolloutStarted) {
         const RecordPointer application = store.find(path);
         note.names = changedKeys(store, path, textIfLive(application), rollout->candidate.text, maxBytes);
         note.approvers = rollout->approvedBy;
         note.isEmergency = note.isUrgent = rollout->isUrgent;
-    } else if (rollout->failure) {
+    } else if (kind == NoteKind::RolloutTakenBack && rollout->failure) {
         note.names = {toByteArray(rollout->failure->path)};
         note.cause = rollout->failure->cause;
     }
@@ -188,16 +190,19 @@ std::optional<ChatNote> noteOfProposal(const Store &store, const Record &record,
     if (!kind || !proposal || !application || application->version() > proposal->base)
         return std::nullopt;
     if (kind == NoteKind::ProposalRejected)
-        return ChatNote{.kind = *kind, .client = proposal->rejectedBy, .reason = proposal->detail};
+        return ChatNote{
+            .kind = *kind, .client = proposal->rejectedBy, .reason = proposal->detail, .proposal = proposal->id};
     if (kind == NoteKind::ProposalFailed)
-        return ChatNote{.kind = *kind, .client = proposal->client, .reason = proposal->detail};
+        return ChatNote{
+            .kind = *kind, .client = proposal->client, .reason = proposal->detail, .proposal = proposal->id};
     if (proposal->state != ProposalState::Waiting)
         return std::nullopt;
     return ChatNote{.kind = *kind,
                     .client = proposal->client,
                     .reason = proposal->reason,
                     .names
-                    = changedKeys(store, application->path(), application->body(), proposal->candidate.text, maxBytes)};
+                    = changedKeys(store, application->path(), application->body(), proposal->candidate.text, maxBytes),
+                    .proposal = proposal->id};
 }
 
 std::optional<ChatNote> noteOfHost(const Change &change, NoteKind kind, bool isRevived)

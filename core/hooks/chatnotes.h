@@ -47,6 +47,8 @@ struct ChatNote {
     bool isEmergency = false;
     bool isUrgent = false; ///< The emergency has a rollout.
     bool isUntested = false;
+    QByteArray proposal{}; ///< The id of the proposal that it is about, or from which its rollout comes.
+    QByteArray rollout{}; ///< The version of the rollout that it is about.
 
     static constexpr qsizetype maxShownNames = 3;
     /// Keeps only the names that a message shows. Afterwards a host counts twice if it does the same again.

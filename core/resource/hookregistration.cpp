@@ -55,7 +55,8 @@ HookRegistration parseHook(QByteArrayView text)
     HookRegistration hook{.endpoint = stringOf(text, "endpoint"),
                           .secret = std::move(secret),
                           .refreshes = topLevelMember(text, "refreshes") == "true",
-                          .seen = stringOf(text, "_seen").toULongLong(nullptr, 16)};
+                          .seen = stringOf(text, "_seen").toULongLong(nullptr, 16),
+                          .wantsLinks = topLevelMember(text, linksMember) == "true"};
     if (topLevelMember(text, authorizationMember) == "true")
         hook.authorization = std::move(authorization);
     hook.chat = ChatAddress::parse(hook.endpoint);

@@ -14,6 +14,8 @@ namespace nesoi
 {
 
 inline constexpr QByteArrayView authorizationMember("nesoi_authorization");
+/// Compat(0.5.0): These nodes store any value under this name. So no value is refused, and only `true` has an effect.
+inline constexpr QByteArrayView linksMember("nesoi_links");
 
 /// The value of a web-hook's Authorization header. It is only ever sent to the URL for which it was given.
 ///
@@ -39,6 +41,7 @@ struct HookRegistration {
     quint64 seen = 0;
     std::optional<ChatAddress> chat{}; ///< Its URL is empty if the web-hook has lost it, as in an export.
     std::optional<HookAuthorization> authorization{}; ///< An old node may have lost it, or changed the endpoint.
+    bool wantsLinks = false; ///< Messages to its chat link to the web page.
 
     [[nodiscard]] const QByteArray &url() const { return chat ? chat->url : endpoint; } ///< Where notifications go.
 };

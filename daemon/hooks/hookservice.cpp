@@ -311,6 +311,8 @@ Notification HookService::Private::adapted(Notification notification, const Pars
     if (!chat)
         return notification;
     ChatMessage message{.cluster = setup.gossip.view()->cluster, .subject = hook.subject(), .notes = notes};
+    if (hook.registration.wantsLinks)
+        message.page = setup.page;
     if (const auto prefix = hook.path.coveredPrefix()) // A test is about all its applications.
         message.subject = ResourcePath::restore(ResourceKind::Application, "/app/" + *prefix + '*');
     for (const RecordPointer &host : setup.store.members(message.subject, {}).records) {

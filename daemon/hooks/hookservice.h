@@ -38,6 +38,7 @@ struct HookSetup {
     WorkingMemory &memory;
     /// Returns the beginning of `uri` in notifications: "http://10.0.0.1:6553", without a slash at the end.
     std::function<QByteArray()> publicUrl;
+    QByteArray page{}; ///< The URL of the web page for links in chat messages. Empty: the node sends no links.
     HookSender::Settings sender{};
 };
 

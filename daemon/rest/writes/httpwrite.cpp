@@ -78,14 +78,42 @@ std::optional<ApiWarning> warnOfSchema(const NodeContext &node, QByteArrayView s
     return skipped ? std::optional(ApiWarning::of("skipped-rules", *skipped)) : std::nullopt;
 }
 
-ApiWarnings warnOfHook(const Store &store, const Document &hook)
+/// Returns why a web-hook that asks for links gets none from this node.
+std::optional<ApiWarning> warnOfLinks(const NodeContext &node, QByteArrayView hook)
+{
+    const QByteArrayView value = topLevelMember(hook, linksMember);
+    if (value.isNull() || value == "false")
+        return std::nullopt;
+    if (value != "true") {
+        ApiWarning warning
+            = warningOf("hook-links", "`nesoi_links` has no effect. To get links, set it to true, without quotes.");
+        warning.isAdvisory = true; // Compat(0.5.0): Scripts may have used this name for something else.
+        return warning;
+    }
+    if (!parseHook(hook).chat)
+        return warningOf("hook-links",
+                         "Only messages to a chat get links. Begin the endpoint with slack+, mattermost+ or discord+, "
+                         "or leave out `nesoi_links` (--links).");
+    if (node.webPage.isEnabled && !node.publicUrl.isEmpty())
+        return std::nullopt;
+    return warningOf(
+        "hook-links",
+        node.publicUrl.isEmpty()
+            ? "Messages from this node have no links, because it does not know its address for browsers. Start all "
+              "nodes with --public-url URL, and without --ui off."
+            : "Messages from this node have no links, because its web page is off. Start all nodes without --ui off.");
+}
+
+ApiWarnings warnOfHook(const NodeContext &node, const Document &hook)
 {
     ApiWarnings warnings;
+    if (auto links = warnOfLinks(node, hook.text))
+        warnings.push_back(*std::move(links));
     if (!topLevelMember(hook.text, "headers").isNull())
         warnings.push_back(warningOf("hook-headers",
                                      "`headers` is stored and shown, but never sent. To send an Authorization header, "
                                      "use `nesoi_authorization`, or nesoi hook add --authorization-file."));
-    const RecordPointer current = hook.text.isEmpty() ? RecordPointer() : store.find(hook.path);
+    const RecordPointer current = hook.text.isEmpty() ? RecordPointer() : node.store.find(hook.path);
     if (current && parseHook(current->body()).authorization && !parseHook(hook.text).authorization)
         warnings.push_back(warningOf("hook-headers",
                                      "The web-hook loses its Authorization header. If the receiver needs one, give "
@@ -151,7 +179,7 @@ ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArra
         return skipped ? ApiWarnings{*skipped} : ApiWarnings();
     }
     if (isHookKind(document.path.kind()))
-        return warnOfHook(store, document);
+        return warnOfHook(call.node, document);
     if (document.path.kind() != ResourceKind::Application)
         return {};
     const RecordPointer stored

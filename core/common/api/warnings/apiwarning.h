@@ -32,7 +32,7 @@ struct WarningKind {
                                            "unconfirmed-key",  "unknown-token",   "unmatched-services",
                                            "unproven-reload",  "unsigned-hooks",  "untested-creation",
                                            "untested-patches", "unused-policy",   "wider-token",
-                                           "hook-headers",     "prefix-hooks"});
+                                           "hook-headers",     "prefix-hooks",    "hook-links"});
 
     /// Does not compile unless the name is in the table.
     consteval WarningKind(const char *text)
