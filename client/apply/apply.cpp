@@ -9,12 +9,12 @@
 #include "base/exitcode.h"
 #include "base/newfile.h"
 #include "base/output.h"
-#include "base/pins.h"
 #include "common/api/instances/hostattributes.h"
 #include "common/api/warnings/filewarnings.h"
 #include "common/files/formats/folder.h"
 #include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
+#include "common/review/pinchanges.h"
 #include "common/text/names.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
@@ -22,7 +22,7 @@
 #include "net/outcome.h"
 #include "net/refusal.h"
 #include "net/refusedapplications.h"
-#include "rollout/earlierchanges.h"
+#include "rollout/earliernotes.h"
 #include "rollout/rolloutstart.h"
 
 #include <algorithm>

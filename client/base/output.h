@@ -6,6 +6,7 @@
 #include "base/exitcode.h"
 #include "common/api/warnings/apiwarning.h"
 #include "common/text/names.h"
+#include "common/text/printable.h"
 
 #include <cstddef>
 #include <string>
@@ -14,19 +15,6 @@
 
 namespace nesoi::client
 {
-
-/// Returns whether a character has Unicode's property Bidi_Control, or separates lines or paragraphs.
-bool reordersLine(char32_t character);
-
-/// Returns a character as JSON escapes it, such as "\u202e".
-std::string escapeCharacter(char32_t character);
-
-/// Returns whether a text has a control character of ASCII or Latin-1, such as a line end.
-bool hasControlCharacter(std::string_view text);
-
-/// Returns a text with "?" for each control character, and escapes those that could reorder the line. The text may come
-/// from the network.
-std::string printable(std::string_view text);
 
 /// Prints JSON or a file byte for byte. A terminal gets UTF-8, in which control characters and those that could
 /// reorder a line are escaped as in JSON.
@@ -47,9 +35,6 @@ void logWarnings(const ApiWarnings &warnings, std::string_view restored = {});
 
 /// Asks a question on the standard error output, and returns whether the user types "yes" on this terminal.
 bool confirm(int terminal, const std::string &question);
-
-/// Returns the time without fractions of a second.
-std::string shortTime(const std::string &time);
 
 /// Prints rows with aligned columns. The first row is the heading.
 void printTable(const std::vector<std::vector<std::string>> &rows);

@@ -3,11 +3,11 @@
 
 #include "base/apipath.h"
 #include "base/output.h"
-#include "base/pins.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/patches/patches.h"
+#include "common/review/pinchanges.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/dryrun.h"

@@ -6,6 +6,7 @@
 #include "base/localfolder.h"
 #include "base/newfile.h"
 #include "base/output.h"
+#include "base/parsedfile.h"
 #include "commands/common/folderfile.h"
 #include "commands/common/options.h"
 #include "commands/common/projectfile.h"

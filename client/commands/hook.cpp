@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/apipath.h"
-#include "base/differences.h"
 #include "base/output.h"
 #include "base/progress.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
+#include "common/review/differencelines.h"
 #include "common/text/encoding.h"
 #include "net/copies.h"
 #include "net/outcome.h"

@@ -3,11 +3,11 @@
 
 #include "base/apipath.h"
 #include "base/output.h"
-#include "base/pins.h"
 #include "commands/common/options.h"
 #include "commands/secretparts.h"
 #include "common/api/rollouts/rolloutrecord.h"
 #include "common/files/formats/configfile.h"
+#include "common/review/pinchanges.h"
 #include "net/refusal.h"
 #include "rollout/rolloutstart.h"
 

@@ -216,7 +216,7 @@ std::vector<std::string> describeLiveDifferences(Nodes &nodes, const std::string
         live.doubt = InstanceList(nodes, path, {.visit = add}).doubt;
         return live;
     };
-    return describeDifferences(before, after, options);
+    return textsOf(describeDifferences(before, after, options));
 }
 
 } // namespace nesoi::client

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/configuration.h"
-#include "base/differences.h"
+#include "common/review/differencelines.h"
 #include "net/nodes.h"
 
 #include <functional>

@@ -5,7 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
-#include "base/pins.h"
+#include "common/review/pinchanges.h"
 #include "common/text/names.h"
 #include "net/copies.h"
 #include "net/resourcechanges.h"

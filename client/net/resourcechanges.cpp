@@ -5,15 +5,12 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
-#include "base/pins.h"
-#include "common/files/differences/changedkeys.h"
-#include "common/files/differences/filecomparison.h"
 #include "common/files/formats/configfile.h"
-#include "common/files/formats/folder.h"
+#include "common/review/changedmembers.h"
+#include "common/review/pinchanges.h"
 #include "net/instancelist.h"
 
 #include <algorithm>
-#include <map>
 #include <optional>
 #include <set>
 #include <utility>
@@ -23,33 +20,6 @@ namespace nesoi::client
 
 namespace
 {
-
-/// Marks all that a schema could mark.
-constexpr std::string_view unknownSchema
-    = R"({"additionalProperties": {"writeOnly": true}, "items": {"writeOnly": true}})";
-
-/// A secret counts as one key, because the keys below it can be secrets, too.
-void collectChangedKeys(const std::string &key, const ConfigValue *before, const ConfigValue *after,
-                        const Secrets &secrets, std::vector<std::string> &keys)
-{
-    const auto isObject = [&secrets](const ConfigValue *value) {
-        return value != nullptr && value->type == ConfigValue::Type::Object && !secrets.contains(*value);
-    };
-    if (!isObject(before) || !isObject(after)) {
-        if (before == nullptr || after == nullptr || !haveSameValues(*before, *after))
-            keys.push_back(key);
-        return;
-    }
-    std::map<std::string, std::pair<const ConfigValue *, const ConfigValue *>> members;
-    for (const ConfigValue &member : before->children)
-        members[member.key].first = &member;
-    for (const ConfigValue &member : after->children)
-        members[member.key].second = &member;
-    const std::string prefix = key.empty() ? "" : key + '.';
-    for (const auto &[name, values] : members)
-        collectChangedKeys(prefix + secrets.maskedKey(values.first ? *values.first : *values.second), values.first,
-                           values.second, secrets, keys);
-}
 
 /// Adds the schemas of an application. Returns the response that has failed, if there is one.
 std::optional<HttpResponse> readSchemas(EventLoop &loop, Nodes &nodes, const std::string &application,
@@ -88,7 +58,7 @@ ResourceChanges::ResourceChanges(Nodes &nodes, std::string path, bool showsSecre
     std::optional<EventLoop> ownLoop;
     if (const auto failure
         = readSchemas(loop != nullptr ? *loop : ownLoop.emplace(), nodes, m_path, schemas, m_options.schemas)) {
-        addSchema(parseResponse(unknownSchema));
+        addSchema(unknownSchema());
         m_warning = "Warning: all values of " + m_path
             + " are masked, because its schema may mark secrets and cannot be read. To see them, use --show-secrets. "
             + problemOf(*failure);
@@ -112,7 +82,8 @@ std::vector<std::string> ResourceChanges::describePast(const ConfigValue &before
 {
     if (isSchemaPath(m_path))
         return describeSchemaDifferences(before, after, m_options.showsSecrets);
-    return describeDifferences(withoutAddedMembers(m_path, before), withoutAddedMembers(m_path, after), options());
+    return textsOf(
+        describeDifferences(withoutAddedMembers(m_path, before), withoutAddedMembers(m_path, after), options()));
 }
 
 ConfigValue withoutAddedMembers(const std::string &path, ConfigValue document)
@@ -131,42 +102,13 @@ ConfigValue withoutAddedMembers(const std::string &path, ConfigValue document)
 
 std::vector<std::string> ResourceChanges::changedKeys(const ConfigValue &before, const ConfigValue &after) const
 {
+    if (matchesPath(m_path, {"/app/*"}))
+        return changedKeysOfApplication(before, after, m_options);
     ConfigValue first = withoutAddedMembers(m_path, before);
     ConfigValue second = withoutAddedMembers(m_path, after);
-    const bool isApplication = matchesPath(m_path, {"/app/*"});
-    const bool hasFolder = isApplication && isFolder(first) && isFolder(second);
-    Secrets secrets;
-    for (ConfigValue *document : {&first, &second}) {
-        if (hasFolder)
-            document->remove("config");
-        std::erase_if(document->children, isPinsMember);
-        if (!m_options.showsSecrets && isApplication)
-            secrets.findInApplication(*document, m_options.schemas);
-    }
-    std::vector<std::string> keys;
-    collectChangedKeys({}, &first, &second, secrets, keys);
-    if (!isApplication)
-        return keys;
-    const bool hasOtherFile
-        = std::erase_if(keys, [](const std::string &key) { return (key + '.').starts_with("config_file."); }) > 0;
-    const bool isText = std::ranges::find(keys, "config") != keys.end();
-    for (std::string &key : keys)
-        key.erase(0, key.starts_with("config.") ? key.find('.') + 1 : 0);
-    for (const std::string &line : describePinChanges(before, after))
-        keys.push_back(line.substr(0, line.find(':')));
-    if (hasFolder) {
-        const ChangedKeys ofFiles
-            = findChangedKeys(findChangedFiles(folderEntriesOf(before), folderEntriesOf(after)), m_options.schemas);
-        keys.insert(keys.begin(), ofFiles.names.begin(), ofFiles.names.end());
-    }
-    if (!hasOtherFile || isText)
-        return keys;
-    const ConfigComparison comparison = compareConfigs(first, second, false, {});
-    if (comparison.hasContradiction || !comparison.files.lines.empty() || (keys.empty() && !comparison.files.isEmpty()))
-        keys.emplace_back(keys.empty() ? "the file" : "other lines");
-    else if (keys.empty())
-        keys.emplace_back("the file, with the same values");
-    return keys;
+    std::erase_if(first.children, isPinsMember);
+    std::erase_if(second.children, isPinsMember);
+    return changedMembers(first, second, {});
 }
 
 bool canBeRolledOut(const ConfigValue &current, const ConfigValue &earlier)
@@ -187,8 +129,7 @@ bool canBeRolledOut(const ConfigValue &current, const ConfigValue &earlier)
     Secrets secrets;
     secrets.findInConfig(first);
     secrets.findInConfig(second);
-    std::vector<std::string> keys;
-    collectChangedKeys({}, &first, &second, secrets, keys);
+    const std::vector<std::string> keys = changedMembers(first, second, secrets);
     if (!keys.empty())
         log("A rollout changes only the configuration, but that version also differs in " + listOf(keys)
             + ". To restore all of it at once, leave out --rollout.");

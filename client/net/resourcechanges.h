@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "base/differences.h"
+#include "common/review/differencelines.h"
 #include "net/nodes.h"
 
 #include <cstdint>
@@ -25,6 +25,7 @@ public:
     ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets, Schemas schemas = Schemas::Current,
                     EventLoop *loop = nullptr);
 
+    [[nodiscard]] const std::vector<ConfigValue> &schemas() const { return m_options.schemas; }
     void addSchema(ConfigValue schema) { m_options.schemas.push_back(std::move(schema)); }
 
     /// Returns lines such as "pool.max: 20 → 2000".

@@ -25,8 +25,6 @@ struct Origin {
 Origin describeOrigin(Nodes &nodes, const std::string &path, const RolloutRecord &rollout, bool showsSecrets);
 Origin describeOrigin(Nodes &nodes, const std::string &path, const ProposalRecord &proposal, bool showsSecrets);
 
-std::string describeRisk(const OptionRisk &risk);
-
 /// Converts "max_unavailable" to "--max-unavailable".
 std::string optionOfParameter(std::string name);
 

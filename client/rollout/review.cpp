@@ -8,7 +8,7 @@
 #include "common/api/warnings/filewarnings.h"
 #include "net/copies.h"
 #include "net/refusal.h"
-#include "rollout/earlierchanges.h"
+#include "rollout/earliernotes.h"
 #include "rollout/origin.h"
 #include "rollout/proposalfollower.h"
 

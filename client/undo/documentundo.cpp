@@ -4,11 +4,11 @@
 #include "undo/documentundo.h"
 
 #include "base/apipath.h"
-#include "base/differences.h"
-#include "base/pins.h"
+#include "base/parsedfile.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/formats/folder.h"
 #include "common/files/patches/patches.h"
+#include "common/review/pinchanges.h"
 #include "common/values/memberindex.h"
 #include "net/resourcechanges.h"
 #include "undo/fileundo.h"

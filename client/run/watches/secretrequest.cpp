@@ -4,7 +4,7 @@
 #include "run/watches/secretrequest.h"
 #include "base/document.h"
 #include "base/output.h"
-#include "base/pins.h"
+#include "common/review/pinchanges.h"
 
 #include <chrono>
 #include <utility>

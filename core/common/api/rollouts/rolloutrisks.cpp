@@ -37,6 +37,29 @@ std::vector<OptionRisk> findOptionRisks(const std::vector<ConfigValue> &options)
     return risks;
 }
 
+std::string describeRisk(const OptionRisk &risk)
+{
+    using enum OptionRisk::Kind;
+    const std::string instances = risk.value == "100%" ? "all instances" : risk.value + " of the instances";
+    switch (risk.kind) {
+    case Label:
+        return "The first step changes all instances with the label " + risk.value + ", instead of one canary.";
+    case FirstStep:
+        return "The first step changes " + instances + ", instead of one canary.";
+    case ShortBake:
+        return "Each step is watched for only " + risk.value + " s, instead of the usual 30 s.";
+    case Unavailable:
+        return "In each service, " + instances + " may be unavailable at the same time.";
+    case Failures:
+        return "After the first step, " + instances + " may fail without a rollback.";
+    case LostSites:
+        return "The rollout may leave out " + risk.value + " of the sites if they fall silent.";
+    case Untested:
+        break;
+    }
+    return "If no instance can try the change, it is stored untested, and reaches all at once.";
+}
+
 ApiWarnings warnOfPlan(const RolloutRecord &rollout)
 {
     const std::set<std::string> services = rollout.services();

@@ -23,6 +23,7 @@ struct OptionRisk {
 
 /// options: as in a ProposalRecord.
 [[nodiscard]] std::vector<OptionRisk> findOptionRisks(const std::vector<ConfigValue> &options);
+[[nodiscard]] std::string describeRisk(const OptionRisk &risk);
 
 /// Says what a rollout cannot test or limit with the instances that it has.
 [[nodiscard]] ApiWarnings warnOfPlan(const RolloutRecord &rollout);

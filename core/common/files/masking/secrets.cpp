@@ -287,7 +287,7 @@ bool announcesSecret(const ConfigValue &element)
 }
 
 /// Returns whether a member is `nesoi_secrets` with the pins of an application, or with the 1 of a host.
-bool isPinsMember(const ConfigValue &object, const ConfigValue &member)
+bool holdsOnlyPins(const ConfigValue &object, const ConfigValue &member)
 {
     return member.key == secretPinsMember && (member.text.empty() || member.text == "1")
         && secretPinsOf(object).size() + secretMarksOf(object).size() == member.children.size();
@@ -410,7 +410,7 @@ void Secrets::findByName(const ConfigValue &value)
         if (previous && !child.key.empty() && isRestOfPrivateKey(child, *previous))
             m_secretKeys.insert(child.key);
         previous = &child;
-        if (isPinsMember(value, child))
+        if (holdsOnlyPins(value, child))
             continue;
         const bool isText = child.type == ConfigValue::Type::String;
         if (isAnnounced || (isText ? isSecretNameOfText(child.key) : isSecretName(child.key))

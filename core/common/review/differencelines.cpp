@@ -1,10 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "base/differences.h"
-#include "base/output.h"
-#include "base/patchdifferences.h"
-#include "base/pins.h"
+#include "common/review/differencelines.h"
 
 #include "common/files/differences/difference.h"
 #include "common/files/differences/filecomparison.h"
@@ -13,13 +10,16 @@
 #include "common/files/masking/secrets.h"
 #include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
+#include "common/review/patchdifferences.h"
+#include "common/review/pinchanges.h"
 #include "common/text/encoding.h"
+#include "common/text/printable.h"
 
 #include <algorithm>
 #include <iterator>
 #include <optional>
 
-namespace nesoi::client
+namespace nesoi
 {
 
 namespace
@@ -36,6 +36,27 @@ bool needsEscape(char32_t c)
 }
 
 } // namespace
+
+void DifferenceLine::prepend(const std::string &outerPlace)
+{
+    text.insert(0, outerPlace + ": ");
+    if (hasValue())
+        place.insert(0, place.empty() ? outerPlace : outerPlace + ": ");
+}
+
+std::vector<std::string> textsOf(DifferenceLines lines)
+{
+    std::vector<std::string> texts;
+    texts.reserve(lines.size());
+    for (DifferenceLine &line : lines)
+        texts.push_back(std::move(line.text));
+    return texts;
+}
+
+ConfigValue unknownSchema()
+{
+    return parseJsonOrNull(R"({"additionalProperties": {"writeOnly": true}, "items": {"writeOnly": true}})");
+}
 
 std::string shownPart(std::string_view text, std::string_view other)
 {
@@ -61,7 +82,7 @@ std::string shownPart(std::string_view text, std::string_view other)
                                                 : shown;
 }
 
-void appendDifferences(std::vector<std::string> &lines, const std::vector<ConfigDifference> &differences,
+void appendDifferences(DifferenceLines &lines, const std::vector<ConfigDifference> &differences,
                        const std::string &prefix)
 {
     for (const ConfigDifference &difference : differences) {
@@ -71,21 +92,26 @@ void appendDifferences(std::vector<std::string> &lines, const std::vector<Config
             + (difference.before == difference.after ? " (a secret differs)"
                    : difference.changesSecret        ? " (a secret differs, too)"
                                                      : "");
-        const auto append = [&](const std::string &place, const std::string &text) {
-            std::string line = key;
-            line.append(key.empty() || place.empty() ? "" : ", ").append(place);
-            lines.push_back(line.append(line.empty() ? "" : ": ").append(text));
+        const auto append = [&](std::size_t number, DifferenceLine line) {
+            line.place = key;
+            if (number > 0)
+                line.place.append(key.empty() ? "line " : ", line ").append(std::to_string(number));
+            if (!line.place.empty())
+                line.text.insert(0, line.place + ": ");
+            lines.push_back(std::move(line));
         };
         if (difference.lineBefore > 0)
-            append("line " + std::to_string(difference.lineBefore), "- " + before);
+            append(difference.lineBefore, {.text = "- " + before, .before = before});
         if (difference.lineAfter > 0)
-            append("line " + std::to_string(difference.lineAfter), "+ " + after);
+            append(difference.lineAfter, {.text = "+ " + after, .after = after});
         if (difference.lineBefore > 0 || difference.lineAfter > 0)
             continue;
         if (difference.before && difference.after)
-            append({}, std::string(before).append(" → ").append(after));
+            append(0, {.text = std::string(before).append(" → ").append(after), .before = before, .after = after});
+        else if (difference.after)
+            append(0, {.text = "added " + after, .after = after});
         else
-            append({}, difference.after ? "added " + after : "removed " + before);
+            append(0, {.text = "removed " + before, .before = before});
     }
 }
 
@@ -112,11 +138,11 @@ std::string_view nameOfLineEnds(const ConfigFile &file)
 }
 
 /// Describes what differs between two files, apart from their values and lines.
-void appendFileDifferences(std::vector<std::string> &lines, const FileComparison &comparison, const ConfigFile &before,
+void appendFileDifferences(DifferenceLines &lines, const FileComparison &comparison, const ConfigFile &before,
                            const ConfigFile &after)
 {
     const auto append = [&lines](std::string what, std::string_view from, std::string_view to) {
-        lines.push_back(what.append(" changes from ").append(from).append(" to ").append(to).append("."));
+        lines.emplace_back(what.append(" changes from ").append(from).append(" to ").append(to).append("."));
     };
     if (comparison.changesFormat)
         append("The format", formatName(before.format), formatName(after.format));
@@ -125,16 +151,15 @@ void appendFileDifferences(std::vector<std::string> &lines, const FileComparison
     if (comparison.changesLineEnds)
         append("The line ending", nameOfLineEnds(before), nameOfLineEnds(after));
     if (comparison.changesLastLineEnd)
-        lines.push_back(std::string("The line break at the end is ")
-                        + (after.text.ends_with('\n') ? "added." : "removed."));
+        lines.emplace_back(std::string("The line break at the end is ")
+                           + (after.text.ends_with('\n') ? "added." : "removed."));
     if (comparison.isEmpty() && before.text != after.text)
         lines.emplace_back("Only comments or layout differ.");
 }
 
 /// Appends all that differs between two files, or only their values if the options say so and both have keys.
-void appendComparison(std::vector<std::string> &lines, const FileComparison &comparison,
-                      const std::optional<ConfigFile> &before, const std::optional<ConfigFile> &after,
-                      const DifferenceOptions &options)
+void appendComparison(DifferenceLines &lines, const FileComparison &comparison, const std::optional<ConfigFile> &before,
+                      const std::optional<ConfigFile> &after, const DifferenceOptions &options)
 {
     const auto hasKeys = [](const std::optional<ConfigFile> &file) {
         return !file || (file->format != ConfigFormat::Text && parseConfig(file->format, file->text));
@@ -154,19 +179,9 @@ bool hasOnlyActivePatches(const ConfigValue &document)
         || (document.at("for").type == ConfigValue::Type::Object && !ignoresPatches(document));
 }
 
-/// Removes what toml++ quotes of a file. The other parsers quote nothing.
-std::string withoutQuotedText(std::string cause)
-{
-    cause = cause.substr(0, cause.find(", saw"));
-    const std::size_t first = cause.find('\'');
-    if (first != std::string::npos && !cause.substr(0, first).contains("expected"))
-        cause.replace(first, cause.rfind('\'') + 1 - first, secretMask);
-    return cause;
-}
-
 } // namespace
 
-void appendFolderDifferences(std::vector<std::string> &lines, const std::vector<ChangedFile> &files,
+void appendFolderDifferences(DifferenceLines &lines, const std::vector<ChangedFile> &files,
                              std::string_view application, const DifferenceOptions &options)
 {
     for (const auto &[path, before, after] : files) {
@@ -177,14 +192,14 @@ void appendFolderDifferences(std::vector<std::string> &lines, const std::vector<
         if (!before || !after)
             lines.emplace_back(after ? "The file is added." : "The file is removed.");
         appendComparison(lines, comparison, before, after, options);
-        const std::string prefix = shownPart(path) + ": ";
+        const std::string shownPath = shownPart(path);
         for (std::size_t i = first; i < lines.size(); ++i)
-            lines[i].insert(0, prefix);
+            lines[i].prepend(shownPath);
     }
 }
 
-std::vector<std::string> describeDifferences(const ConfigValue &before, const ConfigValue &after,
-                                             const DifferenceOptions &options)
+DifferenceLines describeDifferences(const ConfigValue &before, const ConfigValue &after,
+                                    const DifferenceOptions &options)
 {
     ConfigValue othersBefore = otherMembersOf(before);
     ConfigValue othersAfter = otherMembersOf(after);
@@ -193,7 +208,7 @@ std::vector<std::string> describeDifferences(const ConfigValue &before, const Co
         found.findInApplication(*document, options.schemas);
     const Secrets *secrets = options.showsSecrets ? nullptr : &found;
 
-    std::vector<std::string> lines;
+    DifferenceLines lines;
     const ConfigComparison comparison = compareConfigs(before, after, !options.showsSecrets, options.schemas);
     appendComparison(lines, comparison.files, comparison.before, comparison.after, options);
     appendFolderDifferences(lines, comparison.folder, (after.find("name") != nullptr ? after : before).at("name").text,
@@ -233,13 +248,14 @@ std::vector<std::string> describeInstanceDifferences(const ConfigValue &before, 
         if (const std::optional<std::string> cause = config.applyPatches(findPatches(*document, patches)))
             return {"The differences are unknown. " + printable(*cause)};
         files.push_back(std::move(config.file));
-        pins.push_back(jsonObject({{"config", config.values},
-                                   {"config_file", isFolder(*document) ? folderMark() : ConfigValue()},
-                                   {std::string(secretPinsMember), document->at(secretPinsMember)}}));
+        ConfigValue &pinned = pins.emplace_back(ConfigValue::Type::Object);
+        pinned.set("config", config.values);
+        pinned.set("config_file", isFolder(*document) ? folderMark() : ConfigValue());
+        pinned.set(std::string(secretPinsMember), document->at(secretPinsMember));
     }
     if (isFolder(before) != isFolder(after))
         return {"One version is a folder, and the other one is a single file."};
-    std::vector<std::string> lines;
+    DifferenceLines lines;
     if (isFolder(after)) {
         appendFolderDifferences(lines, findChangedFiles(pins.front().at("config"), pins.back().at("config")),
                                 masking.application, options);
@@ -251,7 +267,7 @@ std::vector<std::string> describeInstanceDifferences(const ConfigValue &before, 
         appendFileDifferences(lines, comparison, files.front(), files.back());
     }
     std::ranges::move(describePinChanges(pins.front(), pins.back()), std::back_inserter(lines));
-    return lines;
+    return textsOf(std::move(lines));
 }
 
 std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, const ConfigValue &after,
@@ -262,37 +278,9 @@ std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, co
     secrets.findInSchema(after);
     const auto present
         = [](const ConfigValue &schema) { return schema.type == ConfigValue::Type::Null ? nullptr : &schema; };
-    std::vector<std::string> lines;
+    DifferenceLines lines;
     appendDifferences(lines, findDifferences(present(before), present(after), showsSecrets ? nullptr : &secrets));
-    return lines;
+    return textsOf(std::move(lines));
 }
 
-Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format)
-{
-    Result<ConfigValue, SyntaxError> result = withParsedFile(std::move(document), bytes, format);
-    if (!result)
-        return Error{result.error().message() + '.'};
-    return *std::move(result);
-}
-
-Result<ConfigValue, SyntaxError> withParsedFile(ConfigValue document, std::string_view bytes, ConfigFormat format)
-{
-    DecodedText decoded = decodeText(bytes);
-    Result<ConfigValue, SyntaxError> config = parseConfig(format, decoded.text);
-    if (!config) {
-        SyntaxError error = config.error();
-        if (format == ConfigFormat::Toml)
-            error.cause = withoutQuotedText(error.cause);
-        return error;
-    }
-    ConfigValue file = ConfigFile{format, decoded.encoding, std::move(decoded.text)}.toMember(*config);
-    ConfigValue patches = patchesOf(document);
-    document.type = ConfigValue::Type::Object;
-    document.set("config", *std::move(config));
-    document.set("config_file", std::move(file));
-    if (!patches.children.empty())
-        setPatches(document, std::move(patches));
-    return document;
-}
-
-} // namespace nesoi::client
+} // namespace nesoi

@@ -3,16 +3,16 @@
 
 #pragma once
 
+#include "common/review/differencelines.h"
 #include "common/values/secretreferences.h"
 #include "common/values/value.h"
 
 #include <string>
 #include <string_view>
-#include <vector>
 
 // The pins of secrets as a request names them: a reference that is ordinary text has the pin "none".
 
-namespace nesoi::client
+namespace nesoi
 {
 
 inline constexpr std::string_view textPin = "none";
@@ -34,6 +34,6 @@ void setPins(ConfigValue &document, const SecretPins &pins);
 bool isPinsMember(const ConfigValue &member);
 
 /// Returns a line such as "secret db: 3f0a… → 9a41…" for each pin that differs.
-std::vector<std::string> describePinChanges(const ConfigValue &before, const ConfigValue &after);
+DifferenceLines describePinChanges(const ConfigValue &before, const ConfigValue &after);
 
-} // namespace nesoi::client
+} // namespace nesoi

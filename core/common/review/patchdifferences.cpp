@@ -1,13 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "base/patchdifferences.h"
+#include "common/review/patchdifferences.h"
 
-#include "base/output.h"
 #include "common/files/editing/excerpts.h"
 #include "common/files/patches/instanceconfig.h"
 #include "common/files/patches/patches.h"
 #include "common/files/patches/writtenvalues.h"
+#include "common/text/names.h"
+#include "common/text/printable.h"
 
 #include <algorithm>
 #include <iterator>
@@ -15,7 +16,7 @@
 #include <set>
 #include <utility>
 
-namespace nesoi::client
+namespace nesoi
 {
 
 namespace
@@ -87,7 +88,7 @@ public:
     {
     }
 
-    bool append(std::vector<std::string> &lines)
+    bool append(DifferenceLines &lines)
     {
         constexpr std::size_t maxComparedBytes = 64U << 20U;
         if (m_before.isFolder() != m_after.isFolder())
@@ -118,33 +119,35 @@ public:
         }
         appendGroups(lines, groups, changed);
         if (!live.doubt.empty())
-            lines.push_back(
+            lines.emplace_back(
                 "Warning: instances with several patches may get other changes, but not all hosts can be read. "
                 + printable(live.doubt));
         return true;
     }
 
 private:
-    void appendGroups(std::vector<std::string> &lines, const std::vector<PatchCombination> &groups,
+    void appendGroups(DifferenceLines &lines, const std::vector<PatchCombination> &groups,
                       const PatchNames &changed) const
     {
         std::map<std::pair<std::string, bool>, std::vector<std::string>> namesOfLine;
-        std::vector<std::pair<std::string, bool>> order;
+        std::vector<std::pair<DifferenceLine, bool>> order;
         for (const PatchCombination &group : groups) {
             const bool isChanged = group.size() > 1 || changed.contains(group.front());
             std::string title;
             for (const std::string &name : group)
                 title += (title.empty() ? "" : " + ") + shownPart(name);
-            for (const std::string &line : describe(group, isChanged)) {
-                const auto [entry, isNew] = namesOfLine.try_emplace({line, isChanged});
+            for (DifferenceLine &line : describe(group, isChanged)) {
+                const auto [entry, isNew] = namesOfLine.try_emplace({line.text, isChanged});
                 entry->second.push_back(title);
                 if (isNew)
-                    order.push_back(entry->first);
+                    order.emplace_back(std::move(line), isChanged);
             }
         }
-        for (const auto &line : order) {
-            const std::vector<std::string> &all = namesOfLine[line]; // An approver must see each changed patch.
-            lines.push_back("for " + (line.second ? listOf(all, all.size()) : listOf(all)) + ": " + line.first);
+        for (auto &[line, isChanged] : order) {
+            const std::vector<std::string> &all = namesOfLine[{line.text, isChanged}];
+            // An approver must see each changed patch.
+            line.prepend("for " + (isChanged ? listOf(all, all.size()) : listOf(all)));
+            lines.push_back(std::move(line));
         }
     }
 
@@ -247,7 +250,7 @@ private:
     }
 
     /// Describes what a spelling changes besides the values, and adds these keys to those that are reached.
-    void appendRespellings(std::vector<std::string> &lines, const PatchCombination &group, DifferingKeys &reached) const
+    void appendRespellings(DifferenceLines &lines, const PatchCombination &group, DifferingKeys &reached) const
     {
         const auto isSpelled = [this](const std::string &name) {
             return !m_before.patches.at(name).spelling.empty() || !m_after.patches.at(name).spelling.empty();
@@ -263,24 +266,24 @@ private:
                 continue;
             reached.keys.insert(key);
             if (!shown.contains(key) || shown.at(key).text != value.text) {
-                lines.push_back((shown.contains(key) ? shownPart(key) + ": " : "")
-                                + "the spelling of a secret changes");
+                lines.emplace_back((shown.contains(key) ? shownPart(key) + ": " : "")
+                                   + "the spelling of a secret changes");
                 continue;
             }
             for (const std::string &phrase : phrases)
-                lines.push_back(shownPart(key) + ' ' + phrase);
+                lines.emplace_back(shownPart(key) + ' ' + phrase);
         }
         lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
     }
 
-    void appendFiles(std::vector<std::string> &lines, const PatchCombination &group, const DifferingKeys &paths) const
+    void appendFiles(DifferenceLines &lines, const PatchCombination &group, const DifferingKeys &paths) const
     {
         std::vector<ChangedFile> files = findChangedFiles(m_before.values(group), m_after.values(group));
         std::erase_if(files, [&paths](const ChangedFile &file) { return !paths.keys.contains(file.path); });
         appendFolderDifferences(lines, files, m_application, m_options);
     }
 
-    [[nodiscard]] std::vector<std::string> describe(const PatchCombination &group, bool isChanged) const
+    [[nodiscard]] DifferenceLines describe(const PatchCombination &group, bool isChanged) const
     {
         const bool isSingle = group.size() == 1;
         std::vector<ConfigDifference> own = compare(m_before.values(group), m_after.values(group));
@@ -290,7 +293,7 @@ private:
         std::erase_if(own, [&](const ConfigDifference &difference) {
             return !isChanged || (expected.keys.contains(difference.key) && !written.overlap(difference.key));
         });
-        std::vector<std::string> lines;
+        DifferenceLines lines;
         if (m_after.isFolder())
             appendFiles(lines, group, DifferingKeys(own));
         else
@@ -302,10 +305,10 @@ private:
         expected.keys.insert(written.keys.begin(), written.keys.end());
         for (const std::string &key : expected.keys) {
             if (!reached.overlap(key))
-                lines.push_back((key.empty() ? "the configuration" : shownPart(key))
-                                + (isSingle && mayChangeInCombination(group.front(), key)
-                                       ? " can change only together with another patch"
-                                       : " stays as it is"));
+                lines.emplace_back((key.empty() ? "the configuration" : shownPart(key))
+                                   + (isSingle && mayChangeInCombination(group.front(), key)
+                                          ? " can change only together with another patch"
+                                          : " stays as it is"));
         }
         if (isChanged && lines.empty() && !m_options.comparesOnlyValues)
             lines.emplace_back("the patch differs, but gives the same values");
@@ -324,10 +327,10 @@ private:
 
 } // namespace
 
-bool appendPatchDifferences(std::vector<std::string> &lines, const ConfigValue &before, const ConfigValue &after,
+bool appendPatchDifferences(DifferenceLines &lines, const ConfigValue &before, const ConfigValue &after,
                             const DifferenceOptions &options, const Secrets &secrets)
 {
     return PatchDifferences(before, after, options, secrets).append(lines);
 }
 
-} // namespace nesoi::client
+} // namespace nesoi

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "base/pins.h"
+#include "common/review/pinchanges.h"
 
 #include "common/files/formats/configfile.h"
 #include "common/text/webencoding.h"
@@ -9,7 +9,7 @@
 #include <map>
 #include <utility>
 
-namespace nesoi::client
+namespace nesoi
 {
 
 SecretPins pinsOfReferences(const ConfigValue &document)
@@ -57,7 +57,7 @@ bool isPinsMember(const ConfigValue &member)
     return member.key == secretPinsMember && member.type == ConfigValue::Type::Object;
 }
 
-std::vector<std::string> describePinChanges(const ConfigValue &before, const ConfigValue &after)
+DifferenceLines describePinChanges(const ConfigValue &before, const ConfigValue &after)
 {
     std::map<std::string, std::pair<std::string, std::string>> changes;
     for (const auto &[name, version] : pinsOfReferences(before))
@@ -65,18 +65,21 @@ std::vector<std::string> describePinChanges(const ConfigValue &before, const Con
     for (const auto &[name, version] : pinsOfReferences(after))
         changes[name].second = version;
     const auto shown = [](const std::string &version) { return version == textPin ? "ordinary text" : version; };
-    std::vector<std::string> lines;
+    DifferenceLines lines;
     for (const auto &[name, versions] : changes) {
         const auto &[old, next] = versions;
         const bool isInBoth = !old.empty() && !next.empty();
         if (old == next || (!isInBoth && !isSecretVersionId(old) && !isSecretVersionId(next)))
             continue;
-        lines.push_back("secret " + name + ": "
-                        + (old.empty()        ? "added " + next
-                               : next.empty() ? "removed " + old
-                                              : shown(old) + " → " + shown(next)));
+        if (old.empty())
+            lines.push_back({.text = "added " + next, .after = next});
+        else if (next.empty())
+            lines.push_back({.text = "removed " + old, .before = old});
+        else
+            lines.push_back({.text = shown(old) + " → " + shown(next), .before = shown(old), .after = shown(next)});
+        lines.back().prepend("secret " + name);
     }
     return lines;
 }
 
-} // namespace nesoi::client
+} // namespace nesoi

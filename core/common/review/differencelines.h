@@ -3,22 +3,37 @@
 
 #pragma once
 
-#include "base/document.h"
 #include "common/files/differences/filecomparison.h"
-#include "common/files/formats/format.h"
 #include "common/files/patches/patches.h"
 #include "common/values/value.h"
-#include "result.h"
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 // The differences between two versions of a resource, as lines for people. The lines have no control characters.
 
-namespace nesoi::client
+namespace nesoi
 {
+
+/// One line of a comparison. If it is about a value or a line of a text, its other members say all that `text` says.
+struct DifferenceLine {
+    std::string text; ///< Such as "pool.max: 20 → 30", or a sentence
+    std::string place{}; ///< Such as "pool.max" or "db.conf: line 3". It is empty for a whole configuration.
+    std::optional<std::string> before{}; ///< Nothing if it was added
+    std::optional<std::string> after{}; ///< Nothing if it was removed
+
+    [[nodiscard]] bool hasValue() const { return before || after; }
+    /// Puts a file or a patch in front of the line.
+    void prepend(const std::string &outerPlace);
+
+    bool operator==(const DifferenceLine &) const = default;
+};
+using DifferenceLines = std::vector<DifferenceLine>;
+
+std::vector<std::string> textsOf(DifferenceLines lines);
 
 struct LivePatches {
     std::vector<PatchCombination> instances; ///< The patchNames() of each instance
@@ -32,33 +47,30 @@ struct DifferenceOptions {
     bool comparesOnlyValues = false; ///< --values-only. The lines of a text are its value.
 };
 
-/// Returns a text for the terminal. If it is long, leaves out the beginning and the end that the other one has, too.
+/// Returns what stands in for a schema that cannot be read. It marks all that a schema could mark.
+ConfigValue unknownSchema();
+
+/// Returns a text for people. If it is long, leaves out the beginning and the end that the other one has, too.
 std::string shownPart(std::string_view text, std::string_view other = {});
 /// Appends the lines for differences. prefix: stands before each key.
-void appendDifferences(std::vector<std::string> &lines, const std::vector<ConfigDifference> &differences,
+void appendDifferences(DifferenceLines &lines, const std::vector<ConfigDifference> &differences,
                        const std::string &prefix = {});
 
 /// Appends the lines that each of these files would have as a single one, with its path in front.
-void appendFolderDifferences(std::vector<std::string> &lines, const std::vector<ChangedFile> &files,
+void appendFolderDifferences(DifferenceLines &lines, const std::vector<ChangedFile> &files,
                              std::string_view application, const DifferenceOptions &options);
 
 /// Returns lines such as "pool.max: 20 → 2000" for two documents of an application or a host. A document is null if
 /// the resource does not exist. Returns no line if only `updated_at` or `name` differ.
-std::vector<std::string> describeDifferences(const ConfigValue &before, const ConfigValue &after,
-                                             const DifferenceOptions &options);
+DifferenceLines describeDifferences(const ConfigValue &before, const ConfigValue &after,
+                                    const DifferenceOptions &options);
 
-/// Like describeDifferences(), for what an instance with these patches gets of two versions of an application.
+/// Returns the texts of such lines for what an instance with these patches gets of two versions of an application.
 std::vector<std::string> describeInstanceDifferences(const ConfigValue &before, const ConfigValue &after,
                                                      const PatchCombination &patches, const DifferenceOptions &options);
 
-/// Like describeDifferences(), for two versions of a schema.
+/// Returns the texts of such lines for two versions of a schema.
 std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, const ConfigValue &after,
                                                    bool showsSecrets);
 
-/// Returns the document of an application after a write of this file. document: null for a new application.
-/// A problem is "line 3, column 7: a colon is missing." It quotes nothing of the file, which may have secrets.
-Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view bytes, ConfigFormat format);
-/// Does the same, but keeps the place of a problem apart.
-Result<ConfigValue, SyntaxError> withParsedFile(ConfigValue document, std::string_view bytes, ConfigFormat format);
-
-} // namespace nesoi::client
+} // namespace nesoi

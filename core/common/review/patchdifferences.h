@@ -3,14 +3,14 @@
 
 #pragma once
 
-#include "base/differences.h"
+#include "common/review/differencelines.h"
 
-namespace nesoi::client
+namespace nesoi
 {
 
 /// Appends what the instances with each patch get, such as "for eu, us: pool.max: 20 → 30". Returns false if that would
 /// take too long, or if only one version is a folder. secrets: those of the two documents.
-bool appendPatchDifferences(std::vector<std::string> &lines, const ConfigValue &before, const ConfigValue &after,
+bool appendPatchDifferences(DifferenceLines &lines, const ConfigValue &before, const ConfigValue &after,
                             const DifferenceOptions &options, const Secrets &secrets);
 
-} // namespace nesoi::client
+} // namespace nesoi
