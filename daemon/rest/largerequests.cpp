@@ -8,6 +8,7 @@
 #include "rest/access/requestnote.h"
 #include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
+#include "rest/handlers/differencehandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
 #include "rest/requestmemory.h"
@@ -37,7 +38,7 @@ QByteArray laneOfResource(const ApiCall &call, const Route &route)
 /// Returns whether a route changes nothing, and may take long even for a small request.
 bool isSlowRead(const Route &route)
 {
-    static constexpr std::array handlers{getOverview};
+    static constexpr std::array handlers{getOverview, getDifferences, postDifferences, getContents};
     return std::ranges::contains(handlers, route.handler);
 }
 

@@ -11,6 +11,7 @@
 #include "rest/consul/consulhandler.h"
 #include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
+#include "rest/handlers/differencehandler.h"
 #include "rest/handlers/handlers.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
@@ -56,7 +57,9 @@ qint64 costOfStoredResource(const ApiCall &call, const Route &route)
 std::optional<Response> handleWithinMemory(const ApiCall &call, const Route &route)
 {
     MemoryReservation reservation(call.node.memory);
-    const qint64 bytes = route.access == Access::Members
+    // These reserve by themselves. They must not keep a turn of waitFor() while they wait for the history.
+    static constexpr std::array waiting{getDifferences, postDifferences, getContents};
+    const qint64 bytes = route.access == Access::Members || std::ranges::contains(waiting, route.handler)
         ? 0
         : std::max(costOfRequestBody(call, route), costOfStoredResource(call, route));
     const auto problem = reservation.waitFor(bytes);

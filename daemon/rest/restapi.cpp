@@ -8,6 +8,7 @@
 #include "rest/access/requestnote.h"
 #include "rest/dryrun.h"
 #include "rest/handlers/checkhandler.h"
+#include "rest/handlers/differencehandler.h"
 #include "rest/handlers/handlers.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/handlers/rollouthandler.h"
@@ -86,8 +87,8 @@ RequestNote::Kind auditKindOf(const ApiCall &call, const Route &route)
     if (route.method != Route::Method::Get) {
         const bool isDryRun = isDryRunPath(call.target.path)
             || (route.handler == postRollout && call.target.value("dry_run") == "true");
-        const bool changesNothing
-            = isDryRun || call.handling.isHeartbeat || route.handler == postKeepAlive || route.handler == postCheck;
+        const bool changesNothing = isDryRun || call.handling.isHeartbeat || route.handler == postKeepAlive
+            || route.handler == postCheck || route.handler == postDifferences;
         if (route.handler == postBatch)
             return BulkRead;
         return changesNothing ? Other : Write;

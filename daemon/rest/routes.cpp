@@ -8,6 +8,7 @@
 #include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/clusterhandler.h"
+#include "rest/handlers/differencehandler.h"
 #include "rest/handlers/instanceshandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
@@ -71,6 +72,9 @@ constexpr auto routeTable = [] {
         {Put, "/app/{name}/schema", Access::Registration, putRecord, large},
         {Delete, "/app/{name}/schema", Access::Resource, deleteRecord},
         {Post, "/app/{name}/check", Access::Reading, postCheck, large},
+        {Get, "/app/{name}/differences", Access::Reading, getDifferences},
+        {Post, "/app/{name}/differences", Access::Reading, postDifferences, large},
+        {Get, "/app/{name}/contents", Access::Reading, getContents},
         {Get, "/srv/{name}/{host}/maintenance", Access::Resource, getResource},
         {Put, "/srv/{name}/{host}/maintenance", Access::Resource, putRecord, large},
         {Delete, "/srv/{name}/{host}/maintenance", Access::Resource, deleteRecord},

@@ -100,6 +100,13 @@ Result<ProposedChange, Problem> parseProposedPair(const ApiCall &call)
     return ProposedChange{*application, SchemaCheck::ofPair(*schema, *application), schema->text};
 }
 
+/// A writer can find out whether a hidden schema accepts a configuration by writing it. A reader must not.
+bool mustSkipSchema(const ApiCall &call)
+{
+    return hasHiddenCounterpart(call.access, *call.resource)
+        && !call.access->rules.allows(Right::Write, call.resource->text());
+}
+
 Result<ProposedChange, Problem> parseProposedChange(const ApiCall &call)
 {
     const auto part = call.target.value("part");
@@ -116,10 +123,9 @@ Result<ProposedChange, Problem> parseProposedChange(const ApiCall &call)
         = part ? parseProposedSchema(call, call.request.body) : asWritten(call, parseProposedApplication(call));
     if (!document)
         return document.error();
-    const bool isHidden = hasHiddenCounterpart(call.access, document->path);
-    // A writer can find out whether a hidden schema accepts a configuration by writing it. A reader must not.
-    if (isHidden && !part && !call.access->rules.allows(Right::Write, document->path.text()))
+    if (!part && mustSkipSchema(call))
         return ProposedChange{.document = *document, .check = {document->path, {}}, .skipsSchema = true};
+    const bool isHidden = hasHiddenCounterpart(call.access, document->path);
     return ProposedChange{*document, SchemaCheck::of(*document, call.node.store, isHidden)};
 }
 
@@ -162,6 +168,19 @@ Response responseToCheck(const Document &document, const ApiWarnings &warnings, 
 }
 
 } // namespace
+
+Result<ApiWarnings, Problem> warnOfCandidate(const ApiCall &call, QByteArrayView candidate)
+{
+    const Target withoutQuery{call.target.path};
+    const ApiCall check{call.node,     call.worker, call.request,  withoutQuery,
+                        call.resource, call.access, call.handling, nullptr};
+    auto document = asWritten(check, parseBody(call.node, *call.resource, candidate, documentLimits(call.node)));
+    if (!document)
+        return document.error();
+    ProposedChange change{
+        .document = *std::move(document), .check = {*call.resource, {}}, .skipsSchema = mustSkipSchema(call)};
+    return takeWarningsOfCheck(check, change);
+}
 
 std::optional<Response> postCheck(const ApiCall &call)
 {

@@ -65,51 +65,6 @@ QString nameOf(Version::Event event)
     return {};
 }
 
-QByteArray printVersion(const Version &version, const QByteArray &baseUrl, const QJsonObject &details)
-{
-    const Record &record = *version.record;
-    const QString path = QString::fromLatin1(record.pathText());
-    QJsonObject object{
-        {u"by"_s, record.client().isEmpty() ? QJsonValue() : QString::fromLatin1(record.client())},
-        {u"etag"_s, QString::fromLatin1(entityTag(record))},
-        {u"event"_s, nameOf(version.event)},
-        {u"path"_s, path},
-        {u"replaces"_s,
-         version.replaces ? QJsonValue(QString::fromLatin1(entityTag(*version.replaces))) : QJsonValue()},
-        {u"size"_s, qint64(version.size)},
-        {u"updated_at"_s, QString::fromLatin1(record.time.toUpdatedAt())},
-        {u"uri"_s, QString::fromLatin1(baseUrl) + path}};
-    if (const QByteArray reason = reasonOf(record); !reason.isEmpty())
-        object[u"reason"_s] = QString::fromUtf8(reason);
-    if (const QByteArrayList approvers = approversIn(record.fields()); !approvers.isEmpty()) {
-        QJsonArray names;
-        for (const QByteArray &approver : approvers)
-            names.append(QString::fromLatin1(approver));
-        object[u"approved_by"_s] = names;
-    }
-    if (const auto bypass = bypassOf(record))
-        object[u"bypass"_s] = QString::fromLatin1(bypassNames.at(size_t(*bypass)));
-    if (isUrgent(record.fields()))
-        object[u"urgent"_s] = true;
-    if (isUntested(record.fields()))
-        object[u"untested"_s] = true;
-    if (isEmergency(record.fields()))
-        object[u"emergency"_s] = true;
-    if (const auto reverted = revertTimeIn(record.fields())) {
-        object[u"revert"_s] = true;
-        object[u"reverted_at"_s] = QString::fromLatin1(HybridTime::fromMicroseconds(*reverted).toUpdatedAt());
-    }
-    if (version.isOverwritten)
-        object[u"overwritten"_s] = true;
-    if (version.followsGap)
-        object[u"follows_gap"_s] = true;
-    if (details.contains(u"rollout"_s))
-        object.remove(u"reason"_s); // That of an abort would seem to be the author's.
-    for (auto detail = details.begin(); detail != details.end(); ++detail)
-        object.insert(detail.key(), detail.value());
-    return toText(object);
-}
-
 /// Returns whether the last change of a resource is not among its newest versions. A host outlives that version if it
 /// sends heartbeats. current: its record from before the search; may be null.
 bool lacksLastChange(const RecordPointer &current, const HistoryPage &page)
@@ -189,10 +144,8 @@ std::optional<Response> sendVersion(const NodeContext &node, const Reply &reply,
                                     bool isOfFile)
 {
     const auto print = [&node, path = version.path, isOfFile](const HistoryText &text) -> Response {
-        if (!text.record && text.hasSilentMembers)
-            return Response::refusal(notReached("This version of " + path.text()));
         if (!text.record || text.record->isTombstone())
-            return Response::of(noSuchVersion(path));
+            return Response::refusal(missingVersion(path, !text.record && text.hasSilentMembers));
         const Record &record = *text.record;
         MemoryReservation memory(node.memory);
         if (const auto problem = memory.waitFor(isOfFile ? MemoryCost::parsingOf(record.body()) : 0))
@@ -293,6 +246,56 @@ std::optional<Response> stateAt(const ApiCall &call, const QByteArray &time, std
 }
 
 } // namespace
+
+Problem missingVersion(const ResourcePath &path, bool hasSilentMembers)
+{
+    return hasSilentMembers ? notReached("This version of " + path.text()) : noSuchVersion(path);
+}
+
+QByteArray printVersion(const Version &version, const QByteArray &baseUrl, const QJsonObject &details)
+{
+    const Record &record = *version.record;
+    const QString path = QString::fromLatin1(record.pathText());
+    QJsonObject object{
+        {u"by"_s, record.client().isEmpty() ? QJsonValue() : QString::fromLatin1(record.client())},
+        {u"etag"_s, QString::fromLatin1(entityTag(record))},
+        {u"event"_s, nameOf(version.event)},
+        {u"path"_s, path},
+        {u"replaces"_s,
+         version.replaces ? QJsonValue(QString::fromLatin1(entityTag(*version.replaces))) : QJsonValue()},
+        {u"size"_s, qint64(version.size)},
+        {u"updated_at"_s, QString::fromLatin1(record.time.toUpdatedAt())},
+        {u"uri"_s, QString::fromLatin1(baseUrl) + path}};
+    if (const QByteArray reason = reasonOf(record); !reason.isEmpty())
+        object[u"reason"_s] = QString::fromUtf8(reason);
+    if (const QByteArrayList approvers = approversIn(record.fields()); !approvers.isEmpty()) {
+        QJsonArray names;
+        for (const QByteArray &approver : approvers)
+            names.append(QString::fromLatin1(approver));
+        object[u"approved_by"_s] = names;
+    }
+    if (const auto bypass = bypassOf(record))
+        object[u"bypass"_s] = QString::fromLatin1(bypassNames.at(size_t(*bypass)));
+    if (isUrgent(record.fields()))
+        object[u"urgent"_s] = true;
+    if (isUntested(record.fields()))
+        object[u"untested"_s] = true;
+    if (isEmergency(record.fields()))
+        object[u"emergency"_s] = true;
+    if (const auto reverted = revertTimeIn(record.fields())) {
+        object[u"revert"_s] = true;
+        object[u"reverted_at"_s] = QString::fromLatin1(HybridTime::fromMicroseconds(*reverted).toUpdatedAt());
+    }
+    if (version.isOverwritten)
+        object[u"overwritten"_s] = true;
+    if (version.followsGap)
+        object[u"follows_gap"_s] = true;
+    if (details.contains(u"rollout"_s))
+        object.remove(u"reason"_s); // That of an abort would seem to be the author's.
+    for (auto detail = details.begin(); detail != details.end(); ++detail)
+        object.insert(detail.key(), detail.value());
+    return toText(object);
+}
 
 std::optional<HybridTime> parseHistoryTime(QByteArrayView text)
 {

@@ -5,6 +5,7 @@
 
 #include "common/api/instances/hostattributes.h"
 #include "common/values/jsonsyntax.h"
+#include "gossip/gossipservice.h"
 #include "instances/actions.h"
 #include "resource/statusrecords.h"
 #include "rest/handlers/statuslisthandler.h"
@@ -66,6 +67,18 @@ qint64 costOfDescribing(const Instance &instance)
 {
     const Record &labelled = instance.host ? *instance.host : *instance.report;
     return 1536 * instance.attributes().body().count("\"/app/") + 16 * nestedValueIn(labelled.body(), "labels").size();
+}
+
+/// Only the rules count, so that a response does not give away whether hidden hosts exist.
+bool seesAllInstances(const TokenPointer &access, const ResourcePath &subject)
+{
+    if (!access)
+        return true;
+    const AccessRules &rules = access->rules;
+    if (subject.kind() == ResourceKind::Service)
+        return rules.allowsReadingHosts(subject.text());
+    return rules.allows(Right::Read, subject.text())
+        && (subject.kind() == ResourceKind::Host || rules.allowsAllBelow("/srv", Right::Read));
 }
 
 /// What the first page says about all instances.
@@ -257,14 +270,8 @@ QJsonArray InstanceList::findGaps() const
 {
     std::set<StatusGap> gaps = m_node.status->board().read([](const auto &state) { return state.gaps; });
     std::erase_if(gaps, [](StatusGap gap) { return gap != StatusGap::NotReady && gap != StatusGap::CutOff; });
-    if (m_read.access) { // Only the rules count, so that the response does not give away whether hidden hosts exist.
-        const AccessRules &rules = m_read.access->rules;
-        const bool seesAll = m_subject.kind() == ResourceKind::Service ? rules.allowsReadingHosts(m_subject.text())
-                                                                       : rules.allows(Right::Read, m_subject.text())
-                && (m_subject.kind() == ResourceKind::Host || rules.allowsAllBelow("/srv", Right::Read));
-        if (!seesAll)
-            gaps.insert(StatusGap::Permissions);
-    }
+    if (!seesAllInstances(m_read.access, m_subject))
+        gaps.insert(StatusGap::Permissions);
     if (m_hasMore)
         gaps.insert(StatusGap::Limit);
     if (m_totals.mayLackExits())
@@ -435,6 +442,38 @@ qint64 versionOfCandidate(const Store &store, const ResourcePath &application)
     const RecordPointer record = store.find(application.part(ResourceKind::Rollout));
     const bool isRunning = record && rolloutStateOf(record->body()) <= RolloutState::Promoting;
     return isRunning ? parseMoment(plainStringIn(record->body(), "version").toByteArray()).value_or(0) : 0;
+}
+
+LivePatches findLivePatches(const NodeContext &node, const TokenPointer &access, const ResourcePath &application,
+                            const PatchNames &patches)
+{
+    const auto isVisible = [&access](const Record &part) { return mayRead(access, part.pathText()); };
+    InstanceTotals totals(application);
+    std::set<PatchCombination> combinations;
+    for (const Instance &instance : instancesOf(node.store, std::bind_front(&Liveness::isAlive, &node.liveness),
+                                                application, {.now = node.liveness.now(), .isVisible = isVisible})) {
+        if (!mayRead(access, instance.path.text()))
+            continue;
+        totals.add(instance);
+        if (instance.state == InstanceState::Stopped || !instance.isTrusted)
+            continue;
+        PatchCombination names = patchNames(instance.labels(), asStd(instance.path.name()));
+        std::erase_if(names, [&patches](const std::string &name) { return !patches.contains(name); });
+        combinations.insert(std::move(names));
+    }
+    const auto view = node.gossip.view();
+    std::set<StatusGap> gaps;
+    for (const auto &[gap, applies] : {std::pair(StatusGap::NotReady, !view->isReady || view->isStale()),
+                                       {StatusGap::CutOff, view->isCutOff},
+                                       {StatusGap::Permissions, !seesAllInstances(access, application)},
+                                       {StatusGap::Exits, totals.mayLackExits()}}) {
+        if (applies)
+            gaps.insert(gap);
+    }
+    QStringList doubts;
+    for (const QJsonValueRef gap : describeGaps(gaps))
+        doubts.append(gap[u"summary"].toString());
+    return {{combinations.begin(), combinations.end()}, doubts.join(u' ').toStdString()};
 }
 
 Response evaluateInstances(const NodeContext &node, const Read &read)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "common/review/differencelines.h"
 #include "rest/handlers/handlers.h"
 #include "rest/read.h"
 
@@ -17,5 +18,9 @@ std::optional<Response> getInstances(const ApiCall &call);
 
 /// Returns the version of an application's running rollout, in microseconds since 1970, or 0.
 [[nodiscard]] qint64 versionOfCandidate(const Store &store, const ResourcePath &application);
+
+/// Returns which combinations of these patches the instances of an application have, as far as a client may read them.
+[[nodiscard]] LivePatches findLivePatches(const NodeContext &node, const TokenPointer &access,
+                                          const ResourcePath &application, const PatchNames &patches);
 
 } // namespace nesoi

@@ -52,6 +52,14 @@ private:
     std::function<void(WriteOutcome)> m_done;
 };
 
+RolloutCaller callerOf(const ApiCall &call)
+{
+    return RolloutCaller{.client = call.client(),
+                         .reason = call.request.field("Nesoi-Reason").value_or(QByteArray()),
+                         .now = call.node.liveness.now(),
+                         .person = personOf(call.access)};
+}
+
 /// Checks what all requests have in common. parameters: those that the route takes. Others are refused, because a
 /// misspelt one would make a change faster or wider than the client expects.
 Result<RolloutCaller, Problem> parseRolloutCaller(const ApiCall &call, const QByteArrayList &parameters)
@@ -66,10 +74,7 @@ Result<RolloutCaller, Problem> parseRolloutCaller(const ApiCall &call, const QBy
         return *std::move(problem);
     if (const auto fields = parseRecordFields(call.request); !fields)
         return fields.error();
-    return RolloutCaller{.client = call.client(),
-                         .reason = call.request.field("Nesoi-Reason").value_or(QByteArray()),
-                         .now = call.node.liveness.now(),
-                         .person = personOf(call.access)};
+    return callerOf(call);
 }
 
 /// Returns why not all nodes can give turns yet.
@@ -205,30 +210,48 @@ std::optional<Response> endRollout(const ApiCall &call, const QByteArrayList &pa
     return submitRollout(call, {call.node, PendingWrite::Way::Request, call.access, std::move(write)}, status);
 }
 
+Result<PendingWrite, Problem> prepareReview(const ApiCall &call, const QByteArray &proposal, bool approves,
+                                            const RolloutCaller &caller)
+{
+    if (approves && !call.access)
+        return Problem{403, "open-mode", "In open mode, clients have no identity, so they cannot approve."};
+    const ResourcePath application = call.resource->subject();
+    const auto mayWrite = [&call](const ResourcePath &path) {
+        return !call.access || call.access->rules.allows(Right::Write, path.text());
+    };
+    const bool mayRollOut = mayWrite(application) && mayWrite(application.part(ResourceKind::Rollout));
+    auto write = reviewProposal(call.node.store, {application, proposal, approves, mayRollOut}, caller);
+    if (!write)
+        return withOtherTokens(write.error(), call.access.get());
+    return PendingWrite(call.node, PendingWrite::Way::Request, call.access, *std::move(write));
+}
+
 std::optional<Response> submitReview(const ApiCall &call, bool approves)
 {
     const auto caller = parseRolloutCaller(call, {"proposal", "copies"});
     if (!caller)
         return Response::of(caller.error());
-    const ResourcePath application = call.resource->subject();
     const QByteArray proposal = call.target.value("proposal").value_or(QByteArray());
     if (proposal.isEmpty())
         return Response::of(badParameter("proposal", "the `id` of the proposal that you have read"));
     if (!approves && caller->reason.isEmpty())
         return Response::of({400, "bad-reason", "Tell the author why, in the header Nesoi-Reason."});
-    if (approves && !call.access)
-        return Response::of({403, "open-mode", "In open mode, clients have no identity, so they cannot approve."});
-    const auto mayWrite = [&call](const ResourcePath &path) {
-        return !call.access || call.access->rules.allows(Right::Write, path.text());
-    };
-    auto write = reviewProposal(
-        call.node.store, {application, proposal, approves, mayWrite(application) && mayWrite(*call.resource)}, *caller);
-    if (!write)
-        return Response::of(withOtherTokens(write.error(), call.access.get()));
-    return submitRollout(call, {call.node, PendingWrite::Way::Request, call.access, *std::move(write)}, 200);
+    auto write = prepareReview(call, proposal, approves, *caller);
+    return write ? submitRollout(call, *std::move(write), 200) : Response::of(write.error());
 }
 
 } // namespace
+
+std::optional<Problem> checkReview(const ApiCall &call, const QByteArray &proposal, bool approves)
+{
+    const ResourcePath rollout = call.resource->part(ResourceKind::Rollout);
+    if (const auto missing = call.access ? missingRightTo(Right::Read, call.access->rules, rollout) : std::nullopt)
+        return forbidden(*call.access, *missing);
+    if (auto problem = checkLevelFor(call.node, rollout))
+        return problem;
+    auto write = prepareReview(call, proposal, approves, callerOf(call));
+    return write ? write->check(PendingWrite::Stage::Policy) : write.error();
+}
 
 std::optional<Response> postRollout(const ApiCall &call)
 {

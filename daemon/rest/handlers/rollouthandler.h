@@ -16,4 +16,8 @@ std::optional<Response> postAbort(const ApiCall &call);
 std::optional<Response> postApproval(const ApiCall &call);
 std::optional<Response> postRejection(const ApiCall &call);
 
+/// Returns why the client could not approve or reject the proposal with this id. It writes nothing.
+/// call: its resource is the application.
+[[nodiscard]] std::optional<Problem> checkReview(const ApiCall &call, const QByteArray &proposal, bool approves);
+
 } // namespace nesoi

@@ -184,6 +184,15 @@ FileComparison compareFiles(const ConfigFile *before, const ConfigFile *after, c
     return result;
 }
 
+std::string maskFile(const ConfigFile &file, const FileMasking &masking)
+{
+    const ComparedFile parsed(&file);
+    Secrets found = masking.known;
+    if (const ConfigValue *values = parsed.values())
+        found.findInConfig(*values, masking.schemas, masking.application, masking.path);
+    return parsed.masked(&found, &masking);
+}
+
 const ConfigValue &folderEntriesOf(const ConfigValue &document)
 {
     static const ConfigValue none;

@@ -51,6 +51,9 @@ struct FileMasking {
 [[nodiscard]] FileComparison compareFiles(const ConfigFile *before, const ConfigFile *after,
                                           const FileMasking *masking);
 
+/// Returns the text of a file with the masks that compareFiles() gives its lines.
+[[nodiscard]] std::string maskFile(const ConfigFile &file, const FileMasking &masking);
+
 /// A file of a folder that was added, removed or changed.
 struct ChangedFile {
     std::string path;
