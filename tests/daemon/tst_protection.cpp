@@ -89,6 +89,7 @@ const std::vector<Change> changes{
 /// The rows that have no way to change an application. An approval only lets a rollout begin.
 const QByteArrayList harmlessRows{
     "POST /app/{name}/check",
+    "POST /app/{name}/differences",
     "POST /app/{name}/rollout/abort",
     "POST /app/{name}/rollout/approve",
     "POST /app/{name}/rollout/reject",

@@ -132,7 +132,8 @@ void TestRoutes::theIndexListsThePathsForClients()
     QCOMPARE(
         jsonOf(RestClient(m_node.port()).get("/"))["resources"_L1].toVariant().toStringList().join(u' '),
         u"/app /srv /maintenance /web-hooks /prefix-hooks /history /export /import /batch /search /status "
-        "/instances /cluster /discovery/prometheus /events /livez /readyz /metrics /openapi.json /policies /secrets"_s);
+        "/instances /overview /cluster /discovery/prometheus /events /livez /readyz /metrics /openapi.json /policies "
+        "/secrets"_s);
 }
 
 void TestRoutes::allowListsTheMethodsOfAPath_data()

@@ -20,7 +20,7 @@ jsonschema = optional_module("jsonschema")
 
 METHODS = ("get", "put", "patch", "post", "delete")
 # The header fields that the introduction describes, or HTTP itself.
-GENERAL_REQUEST_FIELDS = {"authorization", "content-type", "content-encoding"}
+GENERAL_REQUEST_FIELDS = {"accept", "authorization", "content-type", "content-encoding"}
 GENERAL_RESPONSE_FIELDS = {"cache-control", "connection", "content-length", "content-type", "date", "nesoi-cut-off",
                            "nesoi-stale", "transfer-encoding"}
 
@@ -70,7 +70,7 @@ class Description:
 
     def template_of(self, path: str) -> str:
         matching = [template for template in self.document["paths"]
-                    if re.fullmatch(re.sub(r"\{\w+\}", "[^/]+", template.replace("{path}", ".*")), path)]
+                    if re.fullmatch(re.sub(r"\{\w+\}", "[^/]+", template.replace("{path}", ".*")) + "/?", path)]
         assert matching, f"{path} is not described."
         return min(matching, key=lambda template: [segment.startswith("{") for segment in template.split("/")])
 

@@ -37,7 +37,7 @@ OTHER_TAG = '"0000000000000001-0000000000000001"'
 
 
 def example_of(template: str) -> str:
-    return re.sub(r"\{\w+\}", "x", template.replace("{path}", "catalog/services"))
+    return re.sub(r"\{\w+\}", "x", template.replace("{path}", "catalog/services").replace("{file}", "sign-in.json"))
 
 
 def envelope(kind: int = 1, ticket: bytes = bytes(8)) -> bytes:
@@ -146,6 +146,37 @@ class OpenNode(ApiTest):
         self.assertIn("/openapi.json", index["resources"])
         self.assertLessEqual(set(index["resources"]), set(self.description.document["paths"]))
         self.assertEqual(self.send(200, "GET", "/openapi.json").json()["info"]["version"], index["version"])
+
+    def test_web_page(self) -> None:
+        index = self.send(200, "GET", "/?writable=/app/shop&writable=/srv", fields={"Nesoi-Page": "1"}).json()
+        self.assertEqual((index["page"], index["writable"]), (f"{self.node.url}/ui/", ["/app/shop", "/srv"]))
+        for navigation in {"Sec-Fetch-Dest": "document"}, {"Upgrade-Insecure-Requests": "1"}:
+            self.send(302, "GET", "/", fields={"Accept": "text/html"} | navigation)
+        self.send(302, "GET", "/ui")
+        self.send(200, "GET", "/ui/sign-in.json")
+        self.send(404, "GET", "/ui/missing.js")
+        files = re.findall(r'(?:src|href)="([\w.-]+\.(?:js|css|svg))"', self.send(200, "GET", "/ui/").body.decode())
+        self.assertTrue(files)
+        for name in files:
+            tag = self.send(200, "GET", f"/ui/{name}").fields["ETag"]
+            self.send(304, "GET", f"/ui/{name}", fields={"If-None-Match": tag})
+
+    def test_overview(self) -> None:
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        self.node.put("/srv/shop/web1", INSTANCE)
+        lists = self.send(200, "GET", "/overview?q=sh&limit=1").json()
+        self.assertEqual([one["entries"][0]["instances"][0]["count"] for one in lists.values()], [1, 1])
+
+    def test_differences_and_contents(self) -> None:
+        path, changed = "/app/shop/differences", APPLICATION | {"config": {"currency": "SEK"}, "for": {"eu": {"a": 1}}}
+        for target in path, "/app/shop/contents":
+            self.send(404, "GET", target)
+        self.send(404, "POST", f"{path}?from=" + OTHER_TAG.strip('"'), APPLICATION)
+        old = self.send(201, "PUT", "/app/shop", APPLICATION).fields["ETag"].strip('"')
+        self.send(200, "POST", f"{path}?from={old}&show_secrets=true", changed)
+        new = self.send(200, "PUT", "/app/shop", changed).fields["ETag"].strip('"')
+        self.send(200, "GET", f"{path}?of=application&from={old}&to={new}&show_secrets=false")
+        self.assertIn("patches", self.send(200, "GET", "/app/shop/contents?show_secrets=true").json())
 
     def test_cluster_of_two(self) -> None:
         self.start_node("--seed", f"127.0.0.1:{self.node.port}")
@@ -724,6 +755,7 @@ class NodeWithKey(ApiTest):
             made = self.send(202, "POST", f"{path}?allow_untested=true&urgent=false&retry=false", file, REASON)
             tag, query = made.fields["ETag"].strip('"'), f"?proposal={made.json()['id']}&copies=1"
             self.read_conditionally(f"{path}/proposal?seen={tag}")
+            self.assertIn("approval_refusal", self.send(200, "GET", "/app/shop/differences?of=proposal").json())
             self.send(200, "POST", f"{path}/{action}{query}", fields=oncall)
             eventually("it has ended", lambda: self.send(200, "GET", f"{path}/proposal").json()["state"] != "waiting")
             self.send(409, "POST", f"{path}/{other}{query}", fields=oncall)
@@ -740,15 +772,17 @@ class NodeWithKey(ApiTest):
         self.node.token = None
         for method, template, operation in self.description.operations():
             is_public = operation.get("security") == []
-            status = 403 if template in PEER_PATHS else 400 if template == CATCH_UP else 200
+            status = 403 if template in PEER_PATHS else {CATCH_UP: 400, "/ui": 302}.get(template, 200)
             self.send(status if is_public else 401, method, example_of(template))
 
     def test_token_without_rights_reads_only_about_the_node(self) -> None:
         self.node.token = self.send(201, "PUT", "/tokens/ci", {"name": "ci", "allow": {}}).json()["token"]
         for method, template, _ in self.description.operations():
-            is_allowed = template in ("/", "/openapi.json", "/cluster", "/status", "/instances", "/livez", "/readyz")
+            is_allowed = template in ("/", "/openapi.json", "/cluster", "/status", "/instances", "/overview", "/livez",
+                                      "/readyz", "/ui/{file}")
             is_never_served = template in (CATCH_UP, "/secret-values") or (template == "/v1/{path}" and method != "GET")
-            self.send(200 if is_allowed else 400 if is_never_served else 403, method, example_of(template))
+            status = 200 if is_allowed else 302 if template == "/ui" else 400 if is_never_served else 403
+            self.send(status, method, example_of(template))
 
     def test_message_with_another_key_gets_a_refusal(self) -> None:
         for path in PEER_PATHS:

@@ -14,6 +14,7 @@ HOOK = "/srv/shop/web-hooks/mine"
 PREFIX_HOOK = "/prefix-hooks/app.values/mine"
 WITH_HISTORY = (APP, f"{APP}/config", "/app/schema0-0/schema", "/app/rolled0-0/rollout", HOST, "/tokens/t0-0",
                 "/app/reviewed/rollout/proposal", "/srv/shop/m0-0/maintenance", HOOK, PREFIX_HOOK, "/policies/p0-0")
+LARGE_APPLICATIONS = "values0", "text0", "folder0", "patched0-0", "schema0-0"
 MOST = "limit=100000"
 FILES = [("json", zeros(500_000)), ("yaml", zeros(500_000)), ("toml", f"a = {zeros(500_000)}"),
          ("yaml", f"a: &a {zeros(500)}\nb: [{'*a,' * 500} 1]\n"), ("text", "x" * 1_000_000), ("json", zeros(60_000))]
@@ -59,6 +60,8 @@ def never_refused(versions: dict[str, str]) -> dict[str, list[Request]]:
         "GET /secrets/{name}/{version}": get(f"/secrets/s0-0/{versions['/secrets/s0-0']}"),
         "GET /secret-values": get(f"/secret-values?pin=s0-0:{versions['/secrets/s0-0']}"),
         "GET /": get("/"),
+        "GET /ui": get("/ui/"),
+        "GET /ui/{file}": get("/ui/sign-in.json"),
         "GET /livez": get("/livez"),
         "GET /readyz": get("/readyz"),
         "GET /metrics": get("/metrics"),
@@ -97,6 +100,13 @@ def may_be_refused(versions: dict[str, str], backup: bytes) -> dict[str, list[Re
         "GET /leftovers": get("/leftovers?token=admin"),
         "GET /status": get(f"/status?{MOST}", "/status?path=/app/shop"),
         "GET /instances": get(f"/instances?{MOST}", f"/instances?path=/app/shop&{MOST}"),
+        "GET /overview": get(f"/overview?{MOST}"),
+        "GET /app/{name}/contents": get(*(f"/app/{name}/contents" for name in LARGE_APPLICATIONS)),
+        "GET /app/{name}/differences": get(*(f"/app/{name}/differences?from=none" for name in LARGE_APPLICATIONS),
+                                           "/app/rolled0-0/differences?of=rollout",
+                                           "/app/reviewed/differences?of=proposal"),
+        "POST /app/{name}/differences": [put(APP, config=[1] * count)._replace(
+            method="POST", target=f"{APP}/differences") for count in (5000, 500_000)],
         "GET /discovery/prometheus": get("/discovery/prometheus?endpoint=http"),
         "GET /v1/{path}": get("/v1/kv/?recurse", "/v1/kv/?keys", "/v1/catalog/services", "/v1/catalog/nodes",
                               "/v1/health/state/any"),

@@ -182,6 +182,7 @@ class Marker(SecretsTest):
         self.send("POST", f"{SHOP}/check?format=yaml&pin=latest", settings(4).encode())
         self.send("PUT", f"{SHOP}/config?pin=latest", settings(4).encode())
         self.send("PATCH", SHOP, {"config": {"pool": 5}})
+        self.send("POST", f"{SHOP}/differences?show_secrets=true", document)
         self.send("PUT", SHOP, document)
         self.send("POST", "/batch", {"requests": [{"method": "PUT", "path": SHOP, "body": json.dumps(document)}]})
         for path in SHOP, "/secrets/db/latest", f"/secrets/db/{document['nesoi_secrets']['db']}":
@@ -258,10 +259,12 @@ class Marker(SecretsTest):
         """A route counts as used once it has responded with success."""
         names = {"app": "shop", "srv": "shop", "secrets": "db", "tokens": "oncall", "policies": "prod"}
         queries = {"/search": ["?q=postgres", f"?q={MARKER[:8]}"], "/secret-values": [
-            f"?pin=db:{self.node.get('/secrets/db')['latest']}"], "/history": ["", "?keys=true&rollouts=true"]}
+            f"?pin=db:{self.node.get('/secrets/db')['latest']}"], "/history": ["", "?keys=true&rollouts=true"],
+            "/ui": ["/"], f"{SHOP}/contents": ["", "?show_secrets=true"], f"{SHOP}/differences": [
+                f"?of={part}&from=none&show_secrets=true" for part in ("application", "rollout", "proposal")]}
         for route in sorted(path for method, path in ROUTES if method == "GET" and path != "/events"):
             path = route.replace("{name}", names.get(route.split("/")[1], "")).format(
-                host="web1", hook="mine", prefix="app.sh", version="{}", path="{}")
+                host="web1", hook="mine", prefix="app.sh", version="{}", path="{}", file="sign-in.json")
             if path.endswith("/history/{}"):
                 status, body = self.node.request("GET", path.removesuffix("/{}"))
                 endings = [one["etag"].strip('"') for one in json.loads(body) if one["etag"]] if status == 200 else []
