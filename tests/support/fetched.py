@@ -13,6 +13,7 @@ from pathlib import Path
 # scripts/test gives the tests another home, and names the user's cache in TEST_CACHE.
 CACHE = Path(os.environ.get("TEST_CACHE") or os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "nesoi"
 NPM_PACKAGES = {
+    "axe": "axe-core@4.14.2",
     "flagd": "@openfeature/flagd-provider@0.16.1",  # npm also installs the SDK, which is a peer dependency.
     "node-dotenv": "dotenv@18.0.10",
     "oidc-provider": "oidc-provider@9.17.0",

@@ -107,6 +107,7 @@ NEEDS = PLAIN_NEEDS | {
     "root": _permission(f"setpriv --reuid {USER} --regid {USER} --clear-groups true", "This needs root."),
 
     "bash-completion": _file("bash-completion", "share/bash-completion/bash_completion"),
+    "chromium": _commands("chromium-driver", "chromium", "chromedriver"),
     "dbus": _commands("dbus-daemon", "dbus-daemon"),
     "dig": _commands("bind9-dnsutils", "dig"),
     "dnsmasq": _commands("dnsmasq-base", "dnsmasq"),
@@ -133,6 +134,7 @@ NEEDS = PLAIN_NEEDS | {
     "redis": _commands("redis-server", "redis-server", "redis-cli"),
     "ruby": _commands("ruby", "ruby"),
     "scp": _commands("openssh-client", "scp"),
+    "selenium": _module("selenium"),
     "socat": _commands("socat", "socat"),
     "tinyproxy": _commands("tinyproxy-bin", "tinyproxy"),
     "unbound": _commands("unbound", "unbound"),

@@ -74,6 +74,10 @@ class Node:
     def url(self) -> str:
         return f"{'https' if self.certificate else 'http'}://{self.ip}:{self.port}"
 
+    def add_options(self, *options: str) -> None:
+        """Adds options for all later starts."""
+        self._command += options
+
     def start(self, path: str = "/readyz", options: Sequence[str] = (),
               environment: Mapping[str, str] | None = None, wrapper: Sequence[str] = ()) -> None:
         """Waits until the node responds to this path with 200. The other arguments are for this start."""

@@ -22,7 +22,7 @@ from .needs import NEEDS, needs_of
 from .processes import ClientTest
 
 TESTS = Path(__file__).resolve().parent.parent
-FOLDERS = ("api", "client", "cluster", "downloads", "endtoend", "manual", "production", "recipes", "tooling")
+FOLDERS = ("api", "client", "cluster", "downloads", "endtoend", "manual", "production", "recipes", "tooling", "web")
 SKIPPED = 77
 
 

@@ -26,6 +26,7 @@ PYTHON_FOLDERS = {
     "manual": ("*.py", "manual_{file}"),
     "recipes": ("test_*.py", "recipes_{file}"),  # scripts/check-release runs the files release_*.py.
     "tooling": ("*.py", "tooling_{file}"),
+    "web": ("*.py", "web_{case}"),
 }
 JOBS_PER_CORE = 4  # A test that declares no cores is one job of ctest.
 MEMORY_PER_JOB = 256 << 20
