@@ -125,10 +125,14 @@ std::optional<Response> getSecretValue(const ApiCall &call)
     const auto records = readSecrets(call, *keys, {{name, id}});
     if (!records)
         return Response::refusal(records.error());
-    return Response{.contentType = "text/plain; charset=utf-8",
-                    .body = *decryptSecret(*keys, records->front()),
-                    .fields = {{"Nesoi-Secret-Version", toByteArray(id)}},
-                    .isSecret = true};
+    Response response{.contentType = "text/plain; charset=utf-8",
+                      .body = *decryptSecret(*keys, records->front()),
+                      .fields = {{"Nesoi-Secret-Version", toByteArray(id)}},
+                      .isSecret = true};
+    // A page that loads the value as a script could learn it, and the value itself may be HTML or JavaScript.
+    response.addField("X-Content-Type-Options", "nosniff");
+    response.addField("Content-Security-Policy", "default-src 'none'; sandbox");
+    return response;
 }
 
 std::optional<Response> getSecretValues(const ApiCall &call)
