@@ -84,6 +84,7 @@ void avoidPasswordDialog(const Request &request, Response &response)
 
 BrowserRules::BrowserRules(const NodeContext &node)
     : m_node(node)
+    , m_crossOrigin(node.corsOrigins)
     , m_ownNames(ownNames(node.publicUrl))
     , m_publicOrigin(originOfUrl(node.publicUrl))
 {
@@ -107,6 +108,9 @@ std::optional<Problem> BrowserRules::checkWrite(const Request &request, bool has
         return refuse("Web pages may only read here: send the request without an Origin header, as curl does.");
     if (hasToken && !request.head.authorization.toByteArray().toLower().startsWith("bearer "))
         return refuse("A web page can write only with a Bearer token: sign in on the page with your token.");
+    // A browser that remembers the preflight of a GET lets a page of --cors-origin send a POST with the same headers.
+    if (hasToken && isFromOtherSite(request))
+        return refuse("Pages of other origins may only read here: use the node's own page, or nesoi.");
     if (hasToken || isOfOwnPage(request))
         return std::nullopt;
     return refuse("Without a token, only the node's own page may write: open it under the node's IP address or "
@@ -150,7 +154,10 @@ bool BrowserRules::isOfOwnPage(const Request &request) const
 /// console by "Sec-Fetch-Site: none", and Node.js by Sec-Fetch-Mode alone.
 bool BrowserRules::isMisdirected(const Request &request) const
 {
-    if (!request.field("Accept-Language") || request.field("Origin")) // CrossOrigin or checkWrite() decides.
+    if (!request.field("Accept-Language"))
+        return false;
+    // Origin alone does not show that a request is cross-origin: Chromium sends it with each import of a JSON module.
+    if (m_crossOrigin.allows(request.field("Origin").value_or(QByteArray())))
         return false;
     const QByteArray site = request.field("Sec-Fetch-Site").value_or(QByteArray());
     if (site == "none" || (site.isEmpty() && request.field("Sec-Fetch-Mode")))

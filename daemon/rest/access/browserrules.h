@@ -5,6 +5,7 @@
 
 #include "http/requesthandler.h"
 #include "resource/problem.h"
+#include "rest/access/crossorigin.h"
 #include "rest/nodecontext.h"
 
 #include <QByteArrayList>
@@ -39,6 +40,7 @@ private:
     [[nodiscard]] bool isMisdirected(const Request &request) const;
 
     const NodeContext &m_node;
+    const CrossOrigin m_crossOrigin;
     const QByteArrayList m_ownNames; ///< DNS names of this node, in lower case.
     const QByteArray m_publicOrigin; ///< Empty without --public-url.
 };

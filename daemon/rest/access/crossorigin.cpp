@@ -14,15 +14,18 @@ CrossOrigin::CrossOrigin(const QByteArrayList &origins)
 {
 }
 
+bool CrossOrigin::allows(const QByteArray &origin) const
+{
+    return !origin.isEmpty() && (m_allowsAll || m_origins.contains(origin));
+}
+
 /// Returns the value of Access-Control-Allow-Origin; empty: the field is left out.
 QByteArray CrossOrigin::allowed(const QHttpServerRequest &message) const
 {
     const QByteArray origin = message.value("Origin");
-    if (origin.isEmpty())
+    if (!allows(origin))
         return {};
-    if (m_allowsAll)
-        return "*";
-    return m_origins.contains(origin) ? origin : QByteArray();
+    return m_allowsAll ? QByteArray("*") : origin;
 }
 
 HeaderFields CrossOrigin::fields(const QHttpServerRequest &message) const

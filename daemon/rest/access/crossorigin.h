@@ -21,6 +21,8 @@ public:
     /// origins: origins whose pages may read, "https://console.example" each, or "*" for all.
     explicit CrossOrigin(const QByteArrayList &origins);
 
+    /// Returns whether the pages of this origin may read.
+    [[nodiscard]] bool allows(const QByteArray &origin) const;
     /// Returns header fields for the response to a GET or HEAD.
     [[nodiscard]] HeaderFields fields(const QHttpServerRequest &message) const;
     /// Adds the header fields to a response to OPTIONS that a browser needs before it lets a page send a GET with
