@@ -11,7 +11,7 @@ import { Comparison } from './differences.js';
 import { element } from './dom.js';
 import { allDrafts, discardDraft } from './drafts.js';
 import { addressOf, announce, mayWrite, ownName } from './page.js';
-import { lookOfChange, stepsCard } from './steps.js';
+import { describeFailure, lookOfChange, stepsCard } from './steps.js';
 import { badge, button, card, cardBody, nameOf, notice, timeAgo, unquoted, warningNotices } from './widgets.js';
 
 /**
@@ -94,7 +94,7 @@ function describeRollout({ state, step, steps, failure }) {
     case 'running': return `The rollout is in ${place}.`;
     case 'promoting': return 'The leader is storing the change.';
     case 'promoted': return 'The change is stored.';
-    case 'taken-back': return `Rolled back in ${place}. ${failure?.detail ?? ''} The change was not stored.`;
+    case 'taken-back': return `Rolled back in ${place}. ${failure ? describeFailure(failure) : ''} The change was not stored.`;
     case 'aborted': return `Aborted in ${place}. The change was not stored.`;
     case 'superseded': return 'Another change of the application has ended the rollout.';
     default: return 'The end of this rollout is no longer known.';

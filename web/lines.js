@@ -70,6 +70,22 @@ export function withLineEnds(original, edited) {
 }
 
 /**
+ * Merges the three versions of a part in which no line is the same in all of them.
+ * @param {string[][]} parts
+ * @returns {string}
+ */
+function mergePart(parts) {
+  const [old, own, other] = parts.map((lines) => lines.join(''));
+  if (own === old || own === other) return other;
+  if (other === old) return own;
+  if (parts[0].length > 1 && parts.every(({ length }) => length === parts[0].length)) { // Neighbouring values
+    return parts[0].map((_, index) => mergePart(parts.map((lines) => [lines[index]]))).join('');
+  }
+  const [first, second] = [own, other].map((text) => (text === '' || text.endsWith('\n') ? text : `${text}\n`));
+  return `${conflictStart}${first}=======\n${second}${conflictEnd}`;
+}
+
+/**
  * Applies two edits of one text. If they change the same lines, the result has both between markers, as in git.
  * @param {string} base
  * @param {string} own
@@ -78,23 +94,15 @@ export function withLineEnds(original, edited) {
 export function merge(base, own, other) {
   const texts = [base, own, other].map((text) => linesOf(normalized(text)));
   const [inOwn, inOther] = [matchLines(texts[0], texts[1]), matchLines(texts[0], texts[2])];
-  /** @param {string} text */
-  const ended = (text) => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
   let result = '';
   let starts = [0, 0, 0];
-  for (let index = 0; index <= texts[0].length; index++) {
-    const ends = index < texts[0].length
-      ? [index, inOwn.get(index) ?? -1, inOther.get(index) ?? -1]
-      : texts.map((lines) => lines.length);
+  for (const [index, line] of texts[0].entries()) {
+    const ends = [index, inOwn.get(index) ?? -1, inOther.get(index) ?? -1];
     if (ends.includes(-1)) continue;
-    const [old, mine, theirs] = texts.map((lines, i) => lines.slice(starts[i], ends[i]).join(''));
-    if (mine === old || mine === theirs) result += theirs;
-    else if (theirs === old) result += mine;
-    else result += `${conflictStart}${ended(mine)}=======\n${ended(theirs)}${conflictEnd}`;
-    result += texts[0][index] ?? '';
+    result += mergePart(texts.map((lines, i) => lines.slice(starts[i], ends[i]))) + line;
     starts = ends.map((end) => end + 1);
   }
-  return result;
+  return result + mergePart(texts.map((lines, i) => lines.slice(starts[i])));
 }
 
 /**

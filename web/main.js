@@ -144,8 +144,7 @@ function draw() {
       element(`span.connection.${tone}`, { title: page.cluster?.self.address }, label),
       element('div.actions', {}, account()))),
     element(error && confirmedAt ? 'main.outdated' : 'main', { tabindex: -1, 'aria-busy': String(isLoading) },
-      element('div.banner', { role: 'alert' }, text && notice(tone, text)),
-      outcomeMessage(),
+      element('div.banner', {}, element('div', { role: 'alert' }, text && notice(tone, text)), outcomeMessage()),
       element('div', { inert: isLoading }, lastContent ?? element('p.muted', {}, 'Loading…'))),
   ]);
 }

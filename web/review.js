@@ -27,8 +27,8 @@ import { button, card, cardBody, counted, errorNotice, field, notice, warningNot
 /** @param {Partial<Rollout & Proposal>} record */
 function describePlan({ steps, bake, approvals }) {
   if (steps) {
-    const sizes = steps.map((hosts) => hosts.length.toLocaleString('en')).join(', then ');
-    return `A rollout tries the change on ${sizes} of the instances, and watches each step for ${bake} s.`;
+    const sizes = steps.map((hosts, index) => (index === 0 ? counted(hosts.length, 'instance') : `${hosts.length} more`));
+    return `A rollout tries the change on ${sizes.join(', then on ')}, and watches each step for ${bake} s.`;
   }
   return approvals ? `The rollout starts after ${counted(approvals, 'approval')}.` : 'The leader checks the proposal first.';
 }
@@ -151,7 +151,7 @@ export class Review {
             : `It cannot be rolled out: ${rollout.refusal?.message}`),
           element('p.muted', {}, store.refusal
             ? `It cannot be stored directly: ${store.refusal.message}`
-            : 'Storing it gives it to the instances without a trial.'),
+            : 'If you store the change instead, it reaches the instances without a rollout.'),
           errorNotice(this.#error),
           element('div.actions', {},
             rollout.record && action(rollout.record.id ? 'Propose' : 'Roll out', true, '.primary'),

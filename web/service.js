@@ -135,8 +135,8 @@ export class Service {
     const reason = this.#maintenance[`${instance.host}/maintenance`]?.reason;
     return [
       [element('strong', {}, name), host?.master === true && [' ', badge('info', 'master')], labelTags(instance)],
-      [stateCell(instance), instance.out_of_service && (reason || instance.state !== 'disabled')
-        && element('p.detail', {}, 'Out of service', reason && [': ', element('bdi', {}, reason)])],
+      [stateCell(instance), instance.out_of_service && instance.state !== 'disabled' && element('p.detail', {}, 'It is out of service.'),
+        reason && element('p.detail', {}, 'Reason: ', element('bdi', {}, reason))],
       Object.entries(host?.endpoints ?? {}).map(([kind, text]) =>
         element('p', {}, element('span.muted', {}, kind), ' ', endpointLink(text))),
       Object.entries(instance.applications).map(([path, use]) =>

@@ -50,6 +50,12 @@ export function lookOfChange(state) {
   return looksOfChanges[state] ?? { tone: 'neutral', label: 'Ended' };
 }
 
+/** @param {RolloutHost} failure */
+export function describeFailure({ host, cause, detail = '' }) {
+  const isOfAllHosts = ['metric', 'no-data', 'site-lost', 'invalid'].includes(cause);
+  return isOfAllHosts ? detail : `${nameOf(host)} has failed. ${detail}`;
+}
+
 /** @param {string[]} hosts */
 function namesOf(hosts) {
   const rest = hosts.length - maxHosts;
