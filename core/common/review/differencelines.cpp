@@ -172,6 +172,17 @@ void appendComparison(DifferenceLines &lines, const FileComparison &comparison, 
         appendFileDifferences(lines, comparison, *before, *after);
 }
 
+/// keyBytes: the length of the key of its parent.
+std::int64_t costOfValue(const ConfigValue &value, std::int64_t keyBytes)
+{
+    constexpr std::int64_t bytesPerDifference = 600;
+    keyBytes += std::ssize(value.key) + 4;
+    std::int64_t cost = (1 + std::ranges::count(value.text, '\n')) * (bytesPerDifference + 3 * keyBytes);
+    for (const ConfigValue &child : value.children)
+        cost += costOfValue(child, keyBytes);
+    return cost;
+}
+
 /// Returns whether appendPatchDifferences() tells all about `for`.
 bool hasOnlyActivePatches(const ConfigValue &document)
 {
@@ -233,6 +244,21 @@ DifferenceLines describeDifferences(const ConfigValue &before, const ConfigValue
     appendDifferences(lines, findDifferences(&othersBefore, &othersAfter, secrets),
                       before.find("config") != nullptr || after.find("config") != nullptr ? "(document) " : "");
     return lines;
+}
+
+std::int64_t costOfDifferences(const ConfigValue &document)
+{
+    const std::vector<ConfigValue> &patches = document.at("for").children;
+    // Each difference of `config` can list all patches, until there are too many to compare them one by one.
+    constexpr std::int64_t maxCostOfLists = std::int64_t{256} << 20;
+    std::int64_t cost = costOfValue(document, 0)
+        + std::min(std::ssize(patches) * (costOfValue(document.at("config"), 0) / 10), maxCostOfLists);
+    if (!isFolder(document))
+        return cost;
+    cost += costOfValue(withParsedFiles(document.at("config")), 0);
+    for (const ConfigValue &patch : patches)
+        cost += costOfValue(withParsedFiles(patch), 0);
+    return cost;
 }
 
 std::vector<std::string> describeInstanceDifferences(const ConfigValue &before, const ConfigValue &after,

@@ -7,6 +7,7 @@
 #include "common/files/patches/patches.h"
 #include "common/values/value.h"
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -64,6 +65,10 @@ void appendFolderDifferences(DifferenceLines &lines, const std::vector<ChangedFi
 /// the resource does not exist. Returns no line if only `updated_at` or `name` differ.
 DifferenceLines describeDifferences(const ConfigValue &before, const ConfigValue &after,
                                     const DifferenceOptions &options);
+
+/// Returns an upper estimate of the memory for the differences of one document, in bytes. Each of its values
+/// and lines can become a difference that repeats its whole key. It parses the files of a folder.
+std::int64_t costOfDifferences(const ConfigValue &document);
 
 /// Returns the texts of such lines for what an instance with these patches gets of two versions of an application.
 std::vector<std::string> describeInstanceDifferences(const ConfigValue &before, const ConfigValue &after,

@@ -110,6 +110,8 @@ std::optional<Problem> DifferenceReport::addLines(const ConfigValue &before, con
     const auto showsSecrets = m_call.target.flag("show_secrets");
     if (!showsSecrets)
         return showsSecrets.error();
+    if (auto problem = m_reader.reserve(costOfDifferences(before) + costOfDifferences(after)))
+        return problem;
     DifferenceOptions options{.showsSecrets = *showsSecrets};
     if (const auto problem = *showsSecrets ? std::nullopt : m_reader.addSchemas(options.schemas, m_needsEarlierSchemas))
         m_warnings.push_back("All values of " + m_application.text().toStdString()

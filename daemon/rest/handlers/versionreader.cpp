@@ -123,24 +123,30 @@ std::optional<Problem> VersionReader::readSchemas(std::vector<ConfigValue> &sche
     return std::nullopt;
 }
 
-ApplicationPast VersionReader::readPast()
+/// Returns a JSON null if there is no memory to compare it with a few others.
+ConfigValue VersionReader::parseEarlier(const Record &record)
 {
     constexpr qint64 versionsAtOnce = 3;
-    const auto fits = [this](const Record &record) {
-        return !m_memoryOfPast.growTo(versionsAtOnce * MemoryCost::editingOf(record.body()));
-    };
+    const qint64 bytes = versionsAtOnce * MemoryCost::editingOf(record.body());
+    ConfigValue json = m_memoryOfPast.growTo(bytes) ? ConfigValue() : parseResponse(asStd(record.body()));
+    const ConfigValue &document = record.pathKind() == ResourceKind::Rollout ? json.at("application") : json;
+    return m_memoryOfPast.growTo(bytes + 2 * costOfDifferences(document)) ? ConfigValue() : std::move(json);
+}
+
+ApplicationPast VersionReader::readPast()
+{
     const ResourcePath &path = *m_call.resource;
     ApplicationPast past;
     const RecordPointer rollout = m_call.node.store.find(path.part(ResourceKind::Rollout));
-    if (rollout && !checkAccess(rollout->path()) && fits(*rollout))
+    if (rollout && !checkAccess(rollout->path()) && !parseEarlier(*rollout).children.empty())
         past.rollout = RolloutRecord::parse(asStd(rollout->body()));
     if (const auto page = list(path, ApplicationPast::maxEntries)) {
         for (const Version &version : page->versions)
             past.entries.push_back(parseResponse(asStd(printVersion(version, {}, {}))));
     }
-    past.readVersion = [this, fits, &path](const std::string &etag) {
+    past.readVersion = [this, &path](const std::string &etag) {
         const auto record = read(path, etag);
-        return record && fits(**record) ? parseResponse(asStd((*record)->body())) : ConfigValue();
+        return record ? parseEarlier(**record) : ConfigValue();
     };
     past.readSchemas = [this] {
         std::vector<ConfigValue> schemas;

@@ -43,6 +43,7 @@ private:
     template <typename Value, typename Start>
     Result<Value, Problem> await(const Start &start) const;
     [[nodiscard]] Result<HistoryPage, Problem> list(const ResourcePath &path, quint64 limit) const;
+    [[nodiscard]] ConfigValue parseEarlier(const Record &record);
     [[nodiscard]] std::optional<Problem> readSchemas(std::vector<ConfigValue> &schemas, bool includesEarlierOnes);
 
     const ApiCall &m_call;
