@@ -60,6 +60,7 @@ class Browser:
         folder.mkdir()
         options = webdriver.ChromeOptions()
         options.ignore_local_proxy_environment_variables()
+        options.add_experimental_option("prefs", {"net.network_prediction_options": 2})  # No connections in advance.
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
         for argument in (*ARGUMENTS, f"--user-data-dir={folder}/profile",
                          f"--ignore-certificate-errors-spki-list={','.join(map(hash_public_key, certificates))}"):
@@ -139,6 +140,11 @@ class Browser:
             field.focus();
             field.value = text;
             field.dispatchEvent(new InputEvent('input', {bubbles: true}));""", field, text))
+
+    def choose(self, label: str, option: str) -> None:
+        """Chooses an option of a drop-down list."""
+        self._use_field(label, lambda field: optional_module("selenium.webdriver.support.select").Select(field)
+                        .select_by_visible_text(option))
 
     def has_field(self, label: str) -> bool:
         return bool(self.run(FIND, FIELDS, label))

@@ -47,9 +47,9 @@ class PageTest(ClientTest):
         """Starts a cluster from nesoid --init. In an option, {url} stands for the URL of the first node."""
         nodes = [FolderNode(self.nesoid, self.folder / f"node{number}") for number in range(count)]
         self.node = first = nodes[0]
-        self._run_nesoid("--init", ",".join(node.address for node in nodes), "--dir", first.folder)
+        self.run_nesoid("--init", ",".join(node.address for node in nodes), "--dir", first.folder)
         for node in nodes[1:]:
-            self._run_nesoid("--join", first.folder / "nesoi.join", "--dir", node.folder, "--port", node.port)
+            self.run_nesoid("--join", first.folder / "nesoi.join", "--dir", node.folder, "--port", node.port)
         for node in nodes:
             node.token = json.loads((first.folder / "admin.context").read_text())["token"]
             self.certificates.append(node.folder / "cert.pem")
@@ -96,6 +96,12 @@ class PageTest(ClientTest):
         self.assertEqual(result.returncode, 0, result.stderr)
         return result.stdout
 
+    def run_nesoid(self, *arguments: object) -> str:
+        result = subprocess.run([self.nesoid, *map(str, arguments)], capture_output=True, text=True, timeout=LIMIT,
+                                env=clean_environment())
+        self.assertEqual(result.returncode, 0, result.stderr)
+        return result.stdout
+
     def start_instance(self, host: str, *options: object, application: str = "shop", service: str = "shop") -> Client:
         """Starts `nesoi run` with a stored application, and waits until its host is registered. It writes the file
         self.folder/SERVICE-HOST, and its health check fails while that contains the word "broken"."""
@@ -137,8 +143,3 @@ class PageTest(ClientTest):
             if self.browser.scrolls_sideways():
                 faults.append(f"{width}: the page scrolls sideways")
         self.assertFalse(faults, "\n".join([f"The view {name} has faults:", *faults]))
-
-    def _run_nesoid(self, *arguments: object) -> None:
-        result = subprocess.run([self.nesoid, *map(str, arguments)], capture_output=True, text=True, timeout=LIMIT,
-                                env=clean_environment())
-        self.assertEqual(result.returncode, 0, result.stderr)
