@@ -3,13 +3,15 @@
 
 // An OpenID provider on 127.0.0.1. It rotates refresh tokens, and ends a session if it gets one twice.
 //
-//   node provider.mjs MODULES PORT CERTIFICATE KEY SECONDS-OF-AN-ID-TOKEN
+//   node provider.mjs MODULES PORT CERTIFICATE KEY SECONDS-OF-AN-ID-TOKEN [REDIRECT-URI]
+//
+// With a redirect URI, its clients can also use the authorization code flow, as the web page does.
 
 import { createPrivateKey, generateKeyPairSync } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 
-const [modules, port, certificate, key, lifetime] = process.argv.slice(2);
+const [modules, port, certificate, key, lifetime, ...redirectUris] = process.argv.slice(2);
 const { default: Provider } = await import(`${modules}/oidc-provider/lib/index.js`);
 
 // Node.js 20 deadlocks if it collects garbage during the JWK export of a generated key. A key read from PEM is safe.
@@ -24,9 +26,10 @@ const provider = new Provider(`https://127.0.0.1:${port}`, {
     { client_id: 'private', token_endpoint_auth_method: 'client_secret_post', client_secret: '#a b&c+' },
   ].map((client) => ({
     ...client,
-    grant_types: ['urn:ietf:params:oauth:grant-type:device_code', 'refresh_token'],
-    response_types: [],
-    redirect_uris: [],
+    grant_types: ['urn:ietf:params:oauth:grant-type:device_code', 'refresh_token',
+      ...redirectUris.length ? ['authorization_code'] : []],
+    response_types: redirectUris.length ? ['code'] : [],
+    redirect_uris: redirectUris,
   })),
   claims: { email: ['email'], profile: ['groups'] },
   conformIdTokenClaims: false,
