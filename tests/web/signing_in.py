@@ -101,7 +101,8 @@ class SignInAtProvider(SignInTest):
 
     def go_to_provider(self) -> None:
         self.browser.click(f"Sign in with {self.issuer.removeprefix('https://')}")
-        self.browser.wait("the provider asks for a name", lambda: self.browser.controls("Cancel"))
+        self.browser.wait("the provider asks for a name",
+                          lambda: self.browser.run("return document.activeElement?.name") == "login")
 
     def sign_in_as(self, name: str) -> None:
         self.go_to_provider()
