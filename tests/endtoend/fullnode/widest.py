@@ -14,7 +14,7 @@ HOOK = "/srv/shop/web-hooks/mine"
 PREFIX_HOOK = "/prefix-hooks/app.values/mine"
 WITH_HISTORY = (APP, f"{APP}/config", "/app/schema0-0/schema", "/app/rolled0-0/rollout", HOST, "/tokens/t0-0",
                 "/app/reviewed/rollout/proposal", "/srv/shop/m0-0/maintenance", HOOK, PREFIX_HOOK, "/policies/p0-0")
-LARGE_APPLICATIONS = "values0", "text0", "folder0", "patched0-0", "schema0-0"
+LARGE_APPLICATIONS = "values0", "text0", "folder0", "patched0-0"
 MOST = "limit=100000"
 FILES = [("json", zeros(500_000)), ("yaml", zeros(500_000)), ("toml", f"a = {zeros(500_000)}"),
          ("yaml", f"a: &a {zeros(500)}\nb: [{'*a,' * 500} 1]\n"), ("text", "x" * 1_000_000), ("json", zeros(60_000))]

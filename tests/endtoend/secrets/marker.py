@@ -284,7 +284,8 @@ class Marker(SecretsTest):
             text = bytes(response.headers) + response.read()
         path = urllib.parse.urlsplit(target).path
         route = min((route for known, route in ROUTES if known == method and re.fullmatch(
-            re.sub(r"\{\w+\}", "[^/]+", route.replace("{path}", ".+")), path)), key=lambda route: route.count("{"))
+            re.sub(r"\{\w+\}", "[^/]+", route.replace("{path}", ".+")) + "/?", path)),
+            key=lambda route: route.count("{"))
         self.assertIn(status, (None, response.status // 100), f"{method} {target}\n{text}")
         self.assertEqual(has_marker(text), method == "GET" and route in READS_OF_VALUES, f"{method} {target}\n{text}")
         if status or response.status == 200:
