@@ -10,6 +10,7 @@ import json
 import os
 import ssl
 import subprocess
+import tempfile
 from pathlib import Path
 
 from .browser import NARROW, WIDE, Browser
@@ -39,7 +40,9 @@ class PageTest(ClientTest):
     @functools.cached_property
     def browser(self) -> Browser:
         """Starts at its first use, and trusts the certificates that the test has by then."""
-        browser = Browser(self.folder / "browser", self.certificates)
+        # The profile is not in the test's folder, because MEMORY may have only 64 MB in a container.
+        folder = self.enterContext(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
+        browser = Browser(Path(folder, "browser"), self.certificates)
         self.addCleanup(browser.quit)
         return browser
 
