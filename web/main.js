@@ -166,5 +166,6 @@ try {
   if (tokens) setSession(tokens);
   navigate();
 } catch (error) {
-  askToSignIn(error);
+  if (currentSession()) navigate(); // A link must not be able to sign a person out.
+  else askToSignIn(error);
 }

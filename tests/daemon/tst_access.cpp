@@ -1065,7 +1065,7 @@ void TestAccess::aPageUnderAForeignNameCannotRead_data()
         browser + "Sec-Fetch-Site: cross-site\r\nSec-Fetch-Mode: navigate\r\n", 421);
     row("the console", "page.example", browser + "Sec-Fetch-Site: none\r\n", 200);
     row("Node.js", "page.example", "Accept-Language: *\r\nSec-Fetch-Mode: cors\r\n", 200);
-    row("another origin", "page.example", browser + "Origin: http://page.example\r\n", 200);
+    row("the import of a module", "page.example", browser + "Origin: http://page.example\r\n", 421);
     row("the public name", "Nesoi.example", browser, 200);
     row("IPv4", "127.0.0.1:6553", browser, 200);
     row("IPv6", "[::ffff:127.0.0.1]:6553", browser, 200);

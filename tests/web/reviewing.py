@@ -84,7 +84,7 @@ class ReviewInPageTest(PageTest):
             [...line.querySelectorAll('.place, del, ins')].map(part => part.lastChild.textContent))""")
         self.assertEqual([f"{place}: {' → '.join(values)}" for place, *values in lines],
                          [re.sub(r": (added|\+)", ":", line) for line in shown.stdout.splitlines()[2:]])
-        warnings = [line.removeprefix("nesoi: ").removeprefix("Warning: ") for line in shown.stderr.splitlines()
+        warnings = [re.sub("nesoi: (Warning: |Note: the )?", "", line) for line in shown.stderr.splitlines()
                     if "masked" not in line and "Nothing is approved" not in line]
         self.assertGreaterEqual(len(warnings), 4, warnings)
         for text in [*warnings, "Part of this change is masked", "bake=1", "alice"]:

@@ -104,7 +104,7 @@ class Links(ChatTest):
         self.assertIs(self.node.get(HOOK)["nesoi_links"], True)
 
 
-class Changes(ChatTest, PolicyTest):
+class LinksOfChanges(ChatTest, PolicyTest):
     def start_node(self, *options: object) -> Node:
         return super().start_node(*options, *PUBLIC)
 
