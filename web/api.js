@@ -7,7 +7,8 @@ import { currentSession, renewSession } from './session.js';
 
 /**
  * @typedef {Record<string, string | number | boolean | string[] | null | undefined>} Query Empty values are left out.
- * @typedef {{query?: Query, headers?: Record<string, string>, body?: BodyInit, reason?: string, seconds?: number}} Options
+ * @typedef {{query?: Query, headers?: Record<string, string>, body?: BodyInit, reason?: string,
+ *   seconds?: number}} Options
  * @typedef {{status: number, headers: Headers, text: string}} Reply
  */
 
@@ -24,10 +25,7 @@ export class ApiError extends Error {
   }
 }
 
-/**
- * @param {unknown} error
- * @param {number[]} statuses
- */
+/** @type {(error: unknown, ...statuses: number[]) => boolean} */
 export function hasStatus(error, ...statuses) {
   return error instanceof ApiError && statuses.includes(error.status);
 }
@@ -42,7 +40,7 @@ export function queryText(query) {
 /** @param {Reply} reply */
 function errorOf({ status, headers, text }) {
   if (!headers.get('Content-Type')?.startsWith('application/problem+json')) {
-    return new ApiError(`A proxy has responded with status ${status} in place of the node.`, status >= 500 ? 0 : status);
+    return new ApiError(`A proxy has sent status ${status} in place of the node.`, status >= 500 ? 0 : status);
   }
   /** @type {{detail: string, errors?: {pointer: string, detail: string, for?: string}[]}} */
   const { detail, errors = [] } = JSON.parse(text);
@@ -50,12 +48,7 @@ function errorOf({ status, headers, text }) {
     errors.map((error) => `${error.for ? `for ${error.for}: ` : ''}${error.pointer}: ${error.detail}`));
 }
 
-/**
- * @param {string} method
- * @param {string} path
- * @param {Options} options
- * @returns {Promise<Reply>}
- */
+/** @type {(method: string, path: string, options: Options) => Promise<Reply>} */
 async function exchange(method, path, { query = {}, headers, body, reason, seconds = 20 }) {
   const session = currentSession();
   try {
@@ -110,10 +103,7 @@ export async function write(method, path, options) {
   }
 }
 
-/**
- * @param {Reply} reply
- * @returns {string[]}
- */
+/** @type {(reply: Reply) => string[]} */
 export function warningsOf({ headers }) {
   /** @type {{text?: string}[]} */
   const fields = JSON.parse(headers.get('Nesoi-Warning-Fields') ?? '[]');

@@ -41,15 +41,13 @@ export class ApplicationFrame {
   async load() {
     const { path } = this;
     const [stored, list, policy, status] = await Promise.all([readIfPresent(path),
-      read('/instances', { path, limit: this.#limit }), readIfVisible(`${path}/policy`), read('/status', { path, limit: 50 })]);
+      read('/instances', { path, limit: this.#limit }), readIfVisible(`${path}/policy`),
+      read('/status', { path, limit: 50 })]);
     [this.stored, this.list, this.#policy] = [stored, list, policy];
     this.entries = [...status.entries, ...status.related ?? []];
   }
 
-  /**
-   * @param {keyof typeof tabs} current
-   * @param {Content[]} content
-   */
+  /** @type {(current: keyof typeof tabs, ...content: Content[]) => Content} */
   show(current, ...content) {
     const policy = this.#policy;
     const entries = this.entries.filter((entry) =>
@@ -102,7 +100,8 @@ export class ApplicationInstances {
       return {
         key: instance.host,
         cells: [[element('strong', {}, nameOf(instance.host)), labelTags(instance)],
-          element('a', { href: addressOf(service) }, service), stateCell(instance), versionCell(instance.applications[path])],
+          element('a', { href: addressOf(service) }, service), stateCell(instance),
+          versionCell(instance.applications[path])],
       };
     });
     return this.#frame.show('Instances', card('Instances', null,

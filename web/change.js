@@ -4,17 +4,19 @@
 // The view of one proposal or rollout. It stays with the change that it has shown first, so that a later one cannot
 // slip under the button of an approver.
 
-import { doubtsOf, read, readIfPresent, write } from './api.js';
+import { queryText, read, readIfPresent } from './api.js';
 import { ApplicationFrame } from './application.js';
-import { confirmAction } from './dialog.js';
+import { confirmWrite } from './dialog.js';
 import { Comparison } from './differences.js';
 import { element } from './dom.js';
 import { allDrafts, discardDraft } from './drafts.js';
-import { addressOf, announce, mayWrite, ownName } from './page.js';
+import { addressOf, mayWrite, ownName } from './page.js';
 import { describeFailure, lookOfChange, stepsCard } from './steps.js';
-import { badge, button, card, cardBody, nameOf, notice, timeAgo, unquoted, warningNotices } from './widgets.js';
+import { badge, button, card, cardBody, digitsOf, nameOf, notice, timeAgo, unquoted, warningNotices }
+  from './widgets.js';
 
 /**
+ * @import {Content} from './dom.js'
  * @import {View} from './page.js'
  * @import {Proposal, Reading, Rollout, Turns, Version} from './types.js'
  *
@@ -25,23 +27,17 @@ import { badge, button, card, cardBody, nameOf, notice, timeAgo, unquoted, warni
 const maxListedInstances = 1000;
 const maxEarlierChanges = 30;
 
-/**
- * @param {Change} change
- * @returns {Identity}
- */
+/** @type {(change: Change) => Identity} */
 function identityOf({ proposal, rollout }) {
   const id = proposal?.id ?? rollout?.proposal;
-  return id ? { proposal: id } : { version: rollout?.version.replaceAll(/\D/g, '') };
+  return id ? { proposal: id } : { version: digitsOf(rollout?.version ?? '') };
 }
 
-/**
- * @param {Change} change
- * @param {Identity} wanted
- */
+/** @type {(change: Change, wanted: Identity) => boolean} */
 function isWanted(change, wanted) {
   return wanted.proposal
     ? identityOf(change).proposal === wanted.proposal
-    : change.rollout?.version.replaceAll(/\D/g, '') === wanted.version;
+    : digitsOf(change.rollout?.version ?? '') === wanted.version;
 }
 
 /**
@@ -56,11 +52,7 @@ function changesOf(proposal, rollout) {
   return proposal.created_at > rollout.version ? [{ proposal }, { rollout }] : [{ rollout }, { proposal }];
 }
 
-/**
- * @param {string} application
- * @param {Identity} wanted
- * @returns {Promise<Change | null>}
- */
+/** @type {(application: string, wanted: Identity) => Promise<Change | null>} */
 async function findInHistory(application, wanted) {
   /** @type {Version[]} */
   const versions = await read('/history', { path: application, rollouts: 'only', limit: maxEarlierChanges });
@@ -94,11 +86,46 @@ function describeRollout({ state, step, steps, failure }) {
     case 'running': return `The rollout is in ${place}.`;
     case 'promoting': return 'The leader is storing the change.';
     case 'promoted': return 'The change is stored.';
-    case 'taken-back': return `Rolled back in ${place}. ${failure ? describeFailure(failure) : ''} The change was not stored.`;
+    case 'taken-back':
+      return `Rolled back in ${place}. ${failure ? describeFailure(failure) : ''} The change was not stored.`;
     case 'aborted': return `Aborted in ${place}. The change was not stored.`;
     case 'superseded': return 'Another change of the application has ended the rollout.';
     default: return 'The end of this rollout is no longer known.';
   }
+}
+
+/** @type {(path: string, proposal: Proposal) => Content} */
+function approveButton(path, { id }) {
+  const address = `${path}/rollout/approve${queryText({ proposal: id })}`;
+  return button('Approve…', () => confirmWrite('POST', address, 'Your approval is stored.', {
+    title: `Approve the change of ${nameOf(path)}`,
+    text: 'The rollout starts as soon as the change has all its approvals.',
+    action: 'Approve',
+  }), '.primary');
+}
+
+/** @type {(path: string, proposal: Proposal) => Content} */
+function rejectButton(path, { id, client }) {
+  const address = `${path}/rollout/reject${queryText({ proposal: id })}`;
+  const verb = client === ownName() ? 'Withdraw' : 'Reject';
+  return button(`${verb}…`, () => confirmWrite('POST', address, 'Your rejection is stored.', {
+    title: `${verb} the change of ${nameOf(path)}`,
+    text: 'The proposal ends, and everyone who reads it sees your reason.',
+    action: verb,
+    isDestructive: true,
+    reason: 'required',
+  }));
+}
+
+/** @type {(path: string, rollout: Rollout) => Content} */
+function abortButton(path, { version }) {
+  const address = `${path}/rollout/abort${queryText({ version })}`;
+  return button('Abort…', () => confirmWrite('POST', address, 'The rollout is aborted.', {
+    title: `Abort the rollout of ${nameOf(path)}`,
+    text: 'The instances that are trying the change are rolled back. The application stays as it is.',
+    action: 'Abort rollout',
+    isDestructive: true,
+  }), '.danger');
 }
 
 /** @implements {View} */
@@ -167,7 +194,7 @@ export class ChangeView {
   #ownDraft() {
     const { proposal, rollout } = this.#change ?? {};
     const names = [proposal?.id, rollout?.proposal, rollout?.version];
-    return allDrafts().find(({ application, change }) => application === this.#frame.path && change && names.includes(change));
+    return allDrafts().find((one) => one.application === this.#frame.path && one.change && names.includes(one.change));
   }
 
   show() {
@@ -183,6 +210,7 @@ export class ChangeView {
     const { proposal, rollout } = this.#change ?? {};
     const { tone, label } = lookOfChange(record.state);
     const options = Object.entries(proposal?.options ?? {});
+    const approvers = record.approved_by?.join(', ');
     const isReturning = this.#turns?.phase === 'returning';
     const isLive = record.state === 'running' || record.state === 'promoting' || isReturning;
     // A comparison that was read a moment later than its record can belong to the next change.
@@ -194,14 +222,15 @@ export class ChangeView {
         element('div.facts', {}, badge(tone, label), rollout?.urgent && badge('warning', 'Urgent'),
           element('span', {}, proposal ? 'Proposed by ' : 'Started by ', element('strong', {}, record.client), ', ',
             timeAgo(proposal?.created_at ?? rollout?.version ?? '')),
-          record.approved_by?.length ? element('span', {}, 'Approved by ', element('strong', {}, record.approved_by.join(', '))) : null,
+          approvers && element('span', {}, 'Approved by ', element('strong', {}, approvers)),
           options.length > 0 && element('span', {}, 'Options: ',
             options.map(([name, value]) => [element('code.tag', {}, `${name}=${value}`), ' '])))),
       element(rollout ? 'div.columns' : 'div.stack', {},
         element('div.stack', {},
-          (isMatching || !differences) && card('Differences', this.#comparison.secretsButton(), this.#comparison.show()),
+          (isMatching || !differences) && this.#comparison.card(),
           element(`section.card.decision.${tone}`, { 'aria-label': 'Decision' }, cardBody(
-            element('p.lead', { role: 'status' }, rollout ? describeRollout(rollout) : proposal && describeProposal(proposal)),
+            element('p.lead', { role: 'status' },
+              rollout ? describeRollout(rollout) : proposal && describeProposal(proposal)),
             isReturning && element('p', {}, 'The instances are still returning to the stored version.'),
             isMatching && differences && (record.state === 'waiting' || record.state === 'running')
               && warningNotices([...differences.warnings, ...record.state === 'waiting' && differences.masked
@@ -216,8 +245,7 @@ export class ChangeView {
     const { path } = this.#frame;
     const { proposal, rollout } = this.#change ?? {};
     if (rollout?.state === 'running') {
-      return this.paths.every(mayWrite)
-        && element('div.actions', {}, button('Abort…', () => this.#abort(rollout), '.danger'));
+      return this.paths.every(mayWrite) && element('div.actions', {}, abortButton(path, rollout));
     }
     if (rollout || proposal?.state !== 'waiting') {
       const draft = lookOfChange((rollout ?? proposal)?.state ?? '').tone !== 'info' && this.#ownDraft();
@@ -225,62 +253,13 @@ export class ChangeView {
         element('a.button', { href: addressOf(`${path}/edit`, { file: draft.original.path }) }, 'Edit this change'));
     }
     const { approval_refusal: cannotApprove, rejection_refusal: cannotReject } = this.#comparison?.result ?? {};
-    const hasApproved = proposal.approved_by.includes(ownName());
+    const obstacle = proposal.approved_by.includes(ownName()) ? 'You have approved it.' : cannotApprove;
     const isNeeded = proposal.approved_by.length < proposal.approvals;
-    const verb = proposal.client === ownName() ? 'Withdraw' : 'Reject';
     return [
-      isNeeded && (hasApproved || cannotApprove) && element('p.muted', {}, hasApproved ? 'You have approved it.' : cannotApprove),
+      isNeeded && obstacle && element('p.muted', {}, obstacle),
       element('div.actions', {},
-        isNeeded && showsDifferences && !cannotApprove && !hasApproved
-          && button('Approve…', () => this.#approve(proposal), '.primary'),
-        !cannotReject && button(`${verb}…`, () => this.#reject(proposal, verb))),
+        isNeeded && showsDifferences && !obstacle && approveButton(path, proposal),
+        !cannotReject && rejectButton(path, proposal)),
     ];
-  }
-
-  /** @param {Proposal} proposal */
-  #approve({ id }) {
-    const { path } = this.#frame;
-    confirmAction({
-      title: `Approve the change of ${nameOf(path)}`,
-      text: 'The rollout starts as soon as the change has all its approvals.',
-      action: 'Approve',
-      reason: 'optional',
-    }, async (reason) => {
-      const reply = await write('POST', `${path}/rollout/approve`, { query: { proposal: id }, reason });
-      announce('Your approval is stored.', doubtsOf(reply));
-    });
-  }
-
-  /**
-   * @param {Proposal} proposal
-   * @param {string} verb
-   */
-  #reject({ id }, verb) {
-    const { path } = this.#frame;
-    confirmAction({
-      title: `${verb} the change of ${nameOf(path)}`,
-      text: 'The proposal ends, and everyone who reads it sees your reason.',
-      action: verb,
-      isDestructive: true,
-      reason: 'required',
-    }, async (reason) => {
-      const reply = await write('POST', `${path}/rollout/reject`, { query: { proposal: id }, reason });
-      announce('Your rejection is stored.', doubtsOf(reply));
-    });
-  }
-
-  /** @param {Rollout} rollout */
-  #abort({ version }) {
-    const { path } = this.#frame;
-    confirmAction({
-      title: `Abort the rollout of ${nameOf(path)}`,
-      text: 'The instances that are trying the change are rolled back. The application stays as it is.',
-      action: 'Abort rollout',
-      isDestructive: true,
-      reason: 'optional',
-    }, async (reason) => {
-      const reply = await write('POST', `${path}/rollout/abort`, { query: { version }, reason });
-      announce('The rollout is aborted.', doubtsOf(reply));
-    });
   }
 }

@@ -3,18 +3,32 @@
 
 // Asks before an action, and stays open if the action fails.
 
+import { doubtsOf, warningsOf, write } from './api.js';
 import { element, render } from './dom.js';
+import { announce } from './page.js';
 import { button, errorNotice, field, form } from './widgets.js';
 
 /**
- * @param {object} question
- * @param {string} question.title
- * @param {string} question.text What will happen.
- * @param {string} question.action The label of the button.
- * @param {boolean} [question.isDestructive]
- * @param {'required' | 'optional'} [question.reason] Without it, the dialog asks for no reason.
- * @param {(reason: string) => Promise<void>} act
+ * @typedef {object} Question
+ * @property {string} title
+ * @property {string} text What will happen.
+ * @property {string} action The label of the button.
+ * @property {boolean} [isDestructive]
+ * @property {'required' | 'optional'} [reason] Without it, the dialog asks for no reason.
  */
+
+/**
+ * Asks for a reason, sends a request without a body, and reports its success with the sentence `outcome`.
+ * @type {(method: string, address: string, outcome: string, question: Question) => void}
+ */
+export function confirmWrite(method, address, outcome, question) {
+  confirmAction({ reason: 'optional', ...question }, async (reason) => {
+    const reply = await write(method, address, { reason });
+    announce(outcome, [...warningsOf(reply), ...doubtsOf(reply)]);
+  });
+}
+
+/** @type {(question: Question, act: (reason: string) => Promise<void>) => void} */
 export function confirmAction({ title, text, action, isDestructive, reason: need }, act) {
   const dialog = document.body.appendChild(document.createElement('dialog'));
   let reason = '';

@@ -6,7 +6,7 @@
 import { send } from './api.js';
 import { element } from './dom.js';
 import { redraw } from './page.js';
-import { button, errorNotice } from './widgets.js';
+import { button, card, errorNotice } from './widgets.js';
 
 /**
  * @import {Query} from './api.js'
@@ -71,6 +71,10 @@ export class Comparison {
     };
     return (this.result?.masked || this.#showsSecrets)
       && button(this.#showsSecrets ? 'Hide secrets' : 'Show secrets', toggle, '.small');
+  }
+
+  card() {
+    return card('Differences', this.secretsButton(), this.show());
   }
 
   show() {

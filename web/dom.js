@@ -37,11 +37,7 @@ function flatten(content, position) {
   return [[`${content.tag} ${content.properties.key ?? position}`, content]];
 }
 
-/**
- * @param {HTMLElement} node
- * @param {Properties} before
- * @param {Properties} after
- */
+/** @type {(node: HTMLElement, before: Properties, after: Properties) => void} */
 function updateProperties(node, before, after) {
   for (const name of Object.keys({ ...before, ...after })) {
     const value = after[name];
@@ -59,11 +55,7 @@ function updateProperties(node, before, after) {
   }
 }
 
-/**
- * @param {Mount | undefined} old
- * @param {Element | string} source
- * @returns {Mount}
- */
+/** @type {(old: Mount | undefined, source: Element | string) => Mount} */
 function mount(old, source) {
   if (old?.source === source) return old;
   if (typeof source === 'string') {
@@ -77,12 +69,7 @@ function mount(old, source) {
   return { source, node, children };
 }
 
-/**
- * @param {HTMLElement} parent
- * @param {Mounts} old
- * @param {Content} content
- * @returns {Mounts}
- */
+/** @type {(parent: HTMLElement, old: Mounts, content: Content) => Mounts} */
 function updateChildren(parent, old, content) {
   const mounts = new Map([...new Map(flatten(content, ''))].map(([key, source]) => [key, mount(old.get(key), source)]));
   for (const [key, { node }] of old) {
@@ -99,10 +86,7 @@ function updateChildren(parent, old, content) {
 /** @type {WeakMap<HTMLElement, Mounts>} */
 const mountsOfRoots = new WeakMap();
 
-/**
- * @param {HTMLElement} root
- * @param {Content} content
- */
+/** @type {(root: HTMLElement, content: Content) => void} */
 export function render(root, content) {
   mountsOfRoots.set(root, updateChildren(root, mountsOfRoots.get(root) ?? new Map(), content));
 }

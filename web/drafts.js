@@ -20,18 +20,12 @@ import { recall, recallAll, remember } from './storage.js';
 /** Those that only the memory of the page has. @type {Set<string>} */
 const volatile = new Set();
 
-/**
- * @param {string} application
- * @param {string} file
- */
+/** @type {(application: string, file: string) => string} */
 function keyOf(application, file) {
   return `draft ${application} ${file}`;
 }
 
-/**
- * @param {string} application
- * @param {string} file
- */
+/** @type {(application: string, file: string) => Draft | undefined} */
 export function findDraft(application, file) {
   return /** @type {Draft | undefined} */ (recall(keyOf(application, file)));
 }

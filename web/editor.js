@@ -9,7 +9,7 @@ import { confirmAction } from './dialog.js';
 import { Comparison } from './differences.js';
 import { element } from './dom.js';
 import { discardDraft, findDraft, hasVolatileDraft, keepDraft } from './drafts.js';
-import { fileTitle } from './files.js';
+import { fileTitle, missingFile } from './files.js';
 import { encode, findConflict, merge, normalized, withLineEnds } from './lines.js';
 import { addressOf, mayWrite, redraw, reload } from './page.js';
 import { Review } from './review.js';
@@ -27,7 +27,7 @@ export class Editor {
   #file;
   /** @type {Contents | null} */
   #contents = null;
-  /** What others have stored since the draft began. @type {{etag: string, last?: Version, comparison: Comparison} | null} */
+  /** What others have stored meanwhile. @type {{etag: string, last?: Version, comparison: Comparison} | null} */
   #conflict = null;
   /** @type {Review | null} */
   #review = null;
@@ -60,7 +60,8 @@ export class Editor {
 
   async load() {
     const { path } = this.#frame;
-    const [contents] = await Promise.all([readIfPresent(`${path}/contents`, { show_secrets: true }), this.#frame.load()]);
+    const [contents] = await Promise.all([
+      readIfPresent(`${path}/contents`, { show_secrets: true }), this.#frame.load()]);
     if (this.#review?.isBusy) return; // The new version may be the draft itself.
     this.#contents = contents;
     this.#followStoredVersion();
@@ -91,15 +92,18 @@ export class Editor {
     }
   }
 
-  /** @param {string} text */
-  #edit(text) {
-    const [original, etag] = [this.#stored, this.#contents?.etag];
-    const draft = this.#draft ?? (original && etag && { application: this.#frame.path, etag, original, text, reason: '' });
-    if (!draft) return;
+  /**
+   * @param {string} text
+   * @param {Draft} shown What the text area was filled with. A later version may have arrived since.
+   */
+  #edit(text, shown) {
+    const draft = this.#draft ?? shown;
+    const etag = this.#contents?.etag;
     if (text === normalized(draft.original.text) && draft.etag === etag) discardDraft(draft);
     else keepDraft({ ...draft, text, change: undefined });
     [this.#review, this.#error, this.#news] = [null, null, ''];
-    redraw();
+    if (draft.etag === etag || this.#conflict) redraw();
+    else reload();
   }
 
   /** @param {Draft} draft */
@@ -117,11 +121,11 @@ export class Editor {
 
   /** @param {Draft} draft */
   #discard(draft) {
-    confirmAction({ title: 'Discard your edit', text: 'The stored file stays as it is.', action: 'Discard', isDestructive: true },
-      async () => {
-        discardDraft(draft);
-        location.assign(addressOf(this.#frame.path, { file: this.#file }));
-      });
+    const text = 'The stored file stays as it is.';
+    confirmAction({ title: 'Discard your edit', text, action: 'Discard', isDestructive: true }, async () => {
+      discardDraft(draft);
+      location.assign(addressOf(this.#frame.path, { file: this.#file }));
+    });
   }
 
   /**
@@ -129,7 +133,8 @@ export class Editor {
    * @param {Draft} draft
    */
   #check({ application, etag, original, text: edited }) {
-    if (findConflict(edited)) throw new Error(`Line ${findConflict(edited)} still has a marker of the merge. Remove it.`);
+    const marker = findConflict(edited);
+    if (marker) throw new Error(`Line ${marker} still has a marker of the merge. Remove it.`);
     const { path, format, encoding } = original;
     const text = withLineEnds(original.text, edited);
     const bytes = encode(text, encoding);
@@ -153,9 +158,10 @@ export class Editor {
       const review = new Review(this.#frame, { document: reply.text, etag: draft.etag, comparison });
       review.reason = draft.reason;
       review.onReason = (reason) => keepDraft({ ...draft, reason });
-      review.onSent = (change) => (change ? keepDraft({ ...draft, reason: review.reason, change }) : discardDraft(draft));
+      review.onSent = (change) =>
+        (change ? keepDraft({ ...draft, reason: review.reason, change }) : discardDraft(draft));
       await review.load();
-      if (this.#draft === draft) [this.#review, this.#warnings] = [review, warningsOf(reply)]; // Typing may have gone on.
+      if (this.#draft === draft) [this.#review, this.#warnings] = [review, warningsOf(reply)]; // Not after more typing
     } catch (error) {
       this.#error = error;
       reload();
@@ -167,13 +173,15 @@ export class Editor {
 
   show() {
     const draft = this.#draft;
+    const { path: application } = this.#frame;
     const file = draft?.original ?? this.#stored;
-    if (!file) return this.#frame.show('Files', card('No such file', null, cardBody('The application does not have this file.')));
-    const text = draft?.text ?? normalized(file.text);
-    const isWritable = mayWrite(this.#frame.path);
-    const isCurrent = draft?.etag === this.#contents?.etag;
+    if (!file) return this.#frame.show('Files', missingFile());
+    const etag = this.#contents?.etag ?? '';
+    const shown = draft ?? { application, etag, original: file, text: normalized(file.text), reason: '' };
+    const { text } = shown;
+    const isWritable = mayWrite(application);
     /** @param {Event} event */
-    const oninput = (event) => this.#edit(/** @type {HTMLTextAreaElement} */ (event.target).value);
+    const oninput = (event) => this.#edit(/** @type {HTMLTextAreaElement} */ (event.target).value, shown);
     return this.#frame.show('Files',
       !isWritable && notice('warning', 'Your token may not change this application.'),
       draft && !this.#stored && notice('bad', 'This file has been deleted. Your edit stays here until you discard it.'),
@@ -195,8 +203,8 @@ export class Editor {
           element('div', { role: 'status' }, this.#news && notice('info', this.#news)),
           errorNotice(this.#error),
           element('div.actions', {},
-            !this.#review && button(this.#isChecking ? 'Checking…' : 'Review', () => draft && this.#beginReview(draft),
-              '.primary', { disabled: !draft || !isCurrent || !isWritable }),
+            !this.#review && button(this.#isChecking ? 'Checking…' : 'Review', () => this.#beginReview(shown),
+              '.primary', { disabled: draft?.etag !== etag || !isWritable }),
             draft ? button('Discard…', () => this.#discard(draft))
               : element('a.button', { href: addressOf(this.#frame.path, { file: this.#file }) }, 'Close')))),
       this.#review && element('div.stack', { id: 'review', tabindex: -1 }, this.#review.show(this.#warnings)));
@@ -207,7 +215,7 @@ export class Editor {
     if (!this.#conflict) return null;
     const { last, comparison } = this.#conflict;
     return card('The file has changed while you were editing it', comparison.secretsButton(),
-      cardBody(element('div', { role: 'alert' }, notice('warning', 'Nothing is overwritten, and your edit is kept below.',
+      cardBody(element('div', { role: 'alert' }, notice('warning', 'Your edit is kept below.',
         last && [' The last change is by ', element('strong', {}, last.by ?? 'an unknown client'), ', ',
           timeAgo(last.updated_at), last.reason ? [': ', element('bdi', {}, last.reason)] : '.']))),
       comparison.show(),

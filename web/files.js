@@ -12,14 +12,12 @@ import { addressOf, mayWrite, reload } from './page.js';
 import { badge, button, card, cardBody, numbered } from './widgets.js';
 
 /**
+ * @import {Content} from './dom.js'
  * @import {View} from './page.js'
  * @import {ConfigFile, Contents} from './types.js'
  */
 
-/**
- * @param {string} label
- * @param {string} text
- */
+/** @type {(label: string, text: string) => Content} */
 function listing(label, text) {
   const shown = normalized(text).replace(/\n$/, '');
   return numbered(shown, element('pre', { tabindex: 0, role: 'region', 'aria-label': label }, shown));
@@ -28,6 +26,10 @@ function listing(label, text) {
 /** @param {Pick<ConfigFile, 'path' | 'format' | 'encoding'>} file */
 export function fileTitle({ path, format, encoding }) {
   return [path || 'Configuration', ' ', badge('neutral', encoding === 'utf-8' ? format : `${format}, ${encoding}`)];
+}
+
+export function missingFile() {
+  return card('No such file', null, cardBody('The application does not have this file.'));
 }
 
 /** @implements {View} */
@@ -65,9 +67,11 @@ export class Files {
     const file = this.#chosen ? contents.files.find((one) => one.path === this.#chosen) : contents.files[0];
     return this.#frame.show('Files',
       element(contents.folder ? 'div.folder' : 'div', {},
-        contents.folder && element('nav.card.file-list', { 'aria-label': 'Files of the folder' }, contents.files.map((one) =>
-          element('a', { href: addressOf(path, { file: one.path }), 'aria-current': one === file && 'true' }, one.path))),
-        file ? this.#file(file) : card('No such file', null, cardBody('The application does not have this file.'))),
+        contents.folder && element('nav.card.file-list', { 'aria-label': 'Files of the folder' },
+          contents.files.map(({ path: name }) =>
+            element('a', { href: addressOf(path, { file: name }),
+              'aria-current': String(name === file?.path) }, name))),
+        file ? this.#file(file) : missingFile()),
       contents.patches && card('Patches for labels and hosts', null, listing('Text of the patches', contents.patches)));
   }
 
@@ -78,12 +82,12 @@ export class Files {
       this.#showsSecrets = !this.#showsSecrets;
       reload();
     };
+    const href = addressOf(`${path}/edit`, { file: file.path });
     const draft = findDraft(path, file.path);
     return card(fileTitle(file),
       [(this.#contents?.masked || this.#showsSecrets)
         && button(this.#showsSecrets ? 'Hide secrets' : 'Show secrets', toggle, '.small'),
-      (mayWrite(path) || draft) && element('a.button.primary.small', { href: addressOf(`${path}/edit`, { file: file.path }) },
-        draft ? 'Continue your edit' : 'Edit')],
+      (mayWrite(path) || draft) && element('a.button.primary.small', { href }, draft ? 'Continue your edit' : 'Edit')],
       listing('Text of the file', file.text));
   }
 }

@@ -10,7 +10,7 @@ import { element } from './dom.js';
 import { addressOf, mayWrite, redraw } from './page.js';
 import { Review } from './review.js';
 import { lookOfChange } from './steps.js';
-import { badge, card, cardBody, nameOf, notice, timeAgo, unquoted, versionName } from './widgets.js';
+import { badge, card, cardBody, digitsOf, nameOf, notice, timeAgo, unquoted, versionName } from './widgets.js';
 
 /**
  * @import {View} from './page.js'
@@ -40,7 +40,8 @@ function summaryOf(version) {
   const event = version.event === 'created' && !version.rollout ? 'Created' : 'No reason given';
   return element('span.text', {},
     element('span.title', {}, element(reason ? 'bdi' : 'span.muted', {}, reason ?? event), marksOf(version)),
-    element('span.muted', {}, version.by ?? 'An unknown client', ', ', timeAgo(version.reverted_at ?? version.updated_at),
+    element('span.muted', {}, version.by ?? 'An unknown client', ', ',
+      timeAgo(version.reverted_at ?? version.updated_at),
       approvers?.length ? ` · approved by ${approvers.join(', ')}` : '', changed && ` · ${changed}`));
 }
 
@@ -83,7 +84,7 @@ export class History {
       this.#versions.length === 0 && cardBody(element('p.muted', {}, 'No version is known.')),
       this.#versions.map((version) => this.#entry(version)),
       (this.#next || this.#before || this.#isIncomplete) && element('div.card-foot', {},
-        this.#isIncomplete && element('p.muted', {}, 'Versions may be missing here, because they are no longer kept, or '
+        this.#isIncomplete && element('p.muted', {}, 'Versions may be missing, because they are no longer kept, or '
           + 'because a node has not responded.'),
         element('div.actions', {},
           this.#before && element('a.button', { href: addressOf(path) }, 'Latest versions'),
@@ -107,7 +108,7 @@ export class History {
       opened.load().then(redraw);
     };
     const id = comparison?.result?.id;
-    const change = id && (version.path.endsWith('/proposal') ? { proposal: id } : { version: id.replaceAll(/\D/g, '') });
+    const change = id && (version.path.endsWith('/proposal') ? { proposal: id } : { version: digitsOf(id) });
     return element('details.version-entry', { key, ontoggle },
       element('summary', {}, summaryOf(version), isStored && badge('good', 'Current'),
         !version.rollout && versionName(version.updated_at)),

@@ -8,9 +8,9 @@ import { addressOf } from './page.js';
 import { badge, counted, gapNotes, nameOf, timeAgo, versionName } from './widgets.js';
 
 /**
+ * @import {Content} from './dom.js'
  * @import {Instance, InstanceGroup, Instances} from './types.js'
- * @import {Tone} from './widgets.js'
- * @typedef {{tone: Tone, label: string}} Look
+ * @import {Look, Tone} from './widgets.js'
  */
 
 export const instancesPerPage = 100;
@@ -43,13 +43,11 @@ const looksOfVersions = {
  * @returns {Look}
  */
 export function lookOfInstance(state, status = '') {
-  return (state === 'serving' && looksOfVersions[status]) || (looksOfStates[state] ?? { tone: 'neutral', label: state });
+  const ofVersion = state === 'serving' ? looksOfVersions[status] : undefined;
+  return ofVersion ?? looksOfStates[state] ?? { tone: 'neutral', label: state };
 }
 
-/**
- * @param {Tone} tone
- * @param {string} [title]
- */
+/** @type {(tone: Tone, title?: string) => Content} */
 export function dot(tone, title) {
   return element(`span.dot.${tone}`, { title });
 }
@@ -63,7 +61,7 @@ export function fleet(groups) {
   const total = parts.reduce((sum, { count }) => sum + count, 0);
   if (total === 0) return element('p.muted', {}, 'No instances');
   const dots = () => parts
-    .flatMap(({ count, hosts, tone, label }) => Array.from({ length: count }, (_, i) => ({ host: hosts[i], tone, label })))
+    .flatMap((part) => Array.from({ length: part.count }, (_, index) => ({ ...part, host: part.hosts[index] })))
     .sort((a, b) => (a.host ?? '~').localeCompare(b.host ?? '~', 'en', { numeric: true }))
     .map(({ host, tone, label }) => dot(tone, host ? `${nameOf(host)}: ${label}` : label));
   const numbers = [...Map.groupBy(parts, ({ label }) => label)].map(([label, same]) =>
@@ -102,7 +100,8 @@ export function labelTags({ labels }) {
 
 /** @param {Instance['applications'][string] | undefined} use */
 export function versionCell(use) {
-  return use && [use.version && versionName(use.version), ' ', badge(looksOfVersions[use.status]?.tone ?? 'neutral', use.status)];
+  return use && [use.version && versionName(use.version), ' ',
+    badge(looksOfVersions[use.status]?.tone ?? 'neutral', use.status)];
 }
 
 /**

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Gives an edited text back what a text area takes from it, and merges two edits of one text. The result of both is only
-// a draft: the node compares it with the stored version before anything is written.
+// Gives an edited text back what a text area takes from it, and merges two edits of one text. The result of both is
+// only a draft: the node compares it with the stored version before anything is written.
 
 const maxEdits = 2000;
 const conflictStart = '<<<<<<< your edit\n';
@@ -123,7 +123,7 @@ export function encode(text, encoding) {
   if (encoding.startsWith('utf-8')) return new TextEncoder().encode(whole);
   if (encoding === 'latin-1') {
     const foreign = /[\u0100-\u{10ffff}]/u.exec(whole);
-    if (foreign) throw new Error(`This file is stored as Latin-1, which has no character “${foreign[0]}”. Replace it.`);
+    if (foreign) throw new Error(`This file is in Latin-1, which has no character “${foreign[0]}”. Replace it.`);
     return Uint8Array.from(whole, (character) => character.charCodeAt(0));
   }
   const units = new DataView(new ArrayBuffer(2 * whole.length));

@@ -105,11 +105,12 @@ function connectionOf({ error, confirmedAt }) {
     return { tone: 'bad', label: hasStatus(error, 0) ? 'Unreachable' : 'Not current', text };
   }
   if (page.cluster?.stale) {
-    return { tone: 'warning', label: 'Stale', text: 'This node is stale, so it may lack the latest changes. Open another node.' };
+    const text = 'This node is stale, so it may lack the latest changes. Open another node.';
+    return { tone: 'warning', label: 'Stale', text };
   }
   if (page.cluster?.cut_off) {
-    const text = 'This node is cut off from the majority. It may lack changes, rollouts do not advance here, and what you '
-      + 'change here can be overwritten later.';
+    const text = 'This node is cut off from the majority. It may lack changes, rollouts do not advance here, and what '
+      + 'you change here can be overwritten later.';
     return { tone: 'warning', label: 'Cut off', text };
   }
   return page.cluster ? { tone: 'good', label: 'Live' } : { tone: 'neutral', label: 'Connecting' };

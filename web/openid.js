@@ -9,7 +9,8 @@ import { recall, remember } from './storage.js';
  * @typedef {{issuer: string, client_id: string, scope: string}} Provider
  * @typedef {{endpoint: string, client: string, token: string}} Renewal
  * @typedef {{token: string, renewal?: Renewal}} Tokens
- * @typedef {{provider: Provider, endpoint: string, state: string, nonce: string, verifier: string, place: string}} Attempt
+ * @typedef {{provider: Provider, endpoint: string, state: string, nonce: string, verifier: string,
+ *   place: string}} Attempt
  */
 
 const pageUrl = location.origin + location.pathname;
@@ -26,11 +27,12 @@ function randomText() {
 /** Says that the provider has responded, and has refused. */
 export class ProviderRefusal extends Error {}
 
-/**
- * @param {string} url
- * @param {Record<string, string>} [form]
- * @returns {Promise<Record<string, string>>}
- */
+/** @param {Record<string, string>} response */
+function refusalOf({ error, error_description: description }) {
+  return new ProviderRefusal(`The provider has refused the sign-in: ${description ?? error}`);
+}
+
+/** @type {(url: string, form?: Record<string, string>) => Promise<Record<string, string>>} */
 async function askProvider(url, form) {
   let response, result;
   try {
@@ -45,16 +47,10 @@ async function askProvider(url, form) {
       { cause });
   }
   if (response.ok) return result;
-  const message = `The provider has refused the sign-in: ${result.error_description ?? result.error ?? response.status}`;
-  throw response.status < 500 ? new ProviderRefusal(message) : new Error(message);
+  throw response.status < 500 ? refusalOf(result) : new Error(`The provider has failed: ${response.status}`);
 }
 
-/**
- * @param {string} endpoint
- * @param {string} client
- * @param {Record<string, string>} grant
- * @returns {Promise<Tokens>}
- */
+/** @type {(endpoint: string, client: string, grant: Record<string, string>) => Promise<Tokens>} */
 async function requestTokens(endpoint, client, grant) {
   const result = await askProvider(endpoint, { client_id: client, ...grant });
   if (!result.id_token) throw new ProviderRefusal('The provider has sent no ID token. Sign in again.');
@@ -75,7 +71,8 @@ export async function beginSignIn(provider) {
   const url = new URL(metadata.authorization_endpoint);
   if (url.protocol !== 'https:') throw new Error('The provider has no sign-in page with HTTPS.');
   const [state, nonce, verifier] = [randomText(), randomText(), randomText()];
-  if (!remember('attempt', { provider, endpoint: metadata.token_endpoint, state, nonce, verifier, place: location.hash })) {
+  const attempt = { provider, endpoint: metadata.token_endpoint, state, nonce, verifier, place: location.hash };
+  if (!remember('attempt', attempt)) {
     throw new Error('The browser does not let this page store data. Allow that, or sign in with a token.');
   }
   const challenge = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(verifier));
@@ -108,13 +105,11 @@ export async function finishSignIn() {
     throw new Error('This sign-in did not begin in this tab. Sign in again.');
   }
   const code = response.get('code');
-  if (!code) {
-    throw new Error(`The provider has refused the sign-in: ${response.get('error_description') ?? response.get('error')}`);
-  }
+  if (!code) throw refusalOf(Object.fromEntries(response));
   const tokens = await requestTokens(attempt.endpoint, attempt.provider.client_id,
     { grant_type: 'authorization_code', code, redirect_uri: pageUrl, code_verifier: attempt.verifier });
   const claims = JSON.parse(atob(tokens.token.split('.')[1].replaceAll('-', '+').replaceAll('_', '/')));
-  if (claims.nonce !== attempt.nonce) throw new Error('The provider has sent the token of another sign-in. Sign in again.');
+  if (claims.nonce !== attempt.nonce) throw new Error('The provider has sent the token of another sign-in.');
   return tokens;
 }
 

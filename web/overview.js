@@ -11,6 +11,7 @@ import { entryList, isChangeInProgress, lookOfEntry } from './status.js';
 import { badge, button, card, cardBody, counted, field, gapNotes, nameOf } from './widgets.js';
 
 /**
+ * @import {Content} from './dom.js'
  * @import {View} from './page.js'
  * @import {OverviewList, Status, StatusEntry} from './types.js'
  * @import {Tone} from './widgets.js'
@@ -20,10 +21,7 @@ const firstEntries = 6;
 const firstTiles = 24;
 const maxTiles = 200;
 
-/**
- * @param {Status} status
- * @returns {{tone: Tone, text: string}}
- */
+/** @type {(status: Status) => {tone: Tone, text: string}} */
 function verdictOf({ counts, incomplete }) {
   if (counts.critical > 0) return { tone: 'bad', text: counted(counts.critical, 'critical problem') };
   if (counts.warning > 0) return { tone: 'warning', text: counted(counts.warning, 'warning') };
@@ -41,10 +39,7 @@ function describeNodes() {
 
 function firstSteps() {
   const node = new URL('..', location.href).href.slice(0, -1);
-  /**
-   * @param {string} title
-   * @param {string} command
-   */
+  /** @type {(title: string, command: string) => Content} */
   const step = (title, command) => element('li', {}, element('h3', {}, title), element('pre.command', {}, command));
   return card('First steps', null, cardBody(
     element('p', {}, page.cluster?.open
@@ -111,10 +106,7 @@ export class Overview {
     reload();
   }
 
-  /**
-   * @param {string} title
-   * @param {StatusEntry[]} entries
-   */
+  /** @type {(title: string, entries: StatusEntry[]) => Content} */
   #entries(title, entries) {
     const shown = this.#expanded.has(title) ? entries : entries.slice(0, firstEntries);
     const expand = () => {
@@ -125,10 +117,7 @@ export class Overview {
       && element('div.card-foot', {}, button(`Show ${entries.length - shown.length} more`, expand)));
   }
 
-  /**
-   * @param {string} title
-   * @param {OverviewList} list
-   */
+  /** @type {(title: string, list: OverviewList) => Content} */
   #tiles(title, { count, entries }) {
     const showMore = () => {
       this.#limit = Math.min(3 * this.#limit, maxTiles);

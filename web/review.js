@@ -1,16 +1,17 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Shows a new version of an application before it is written, and then stores it or rolls it out. Dry runs tell which of
-// the two the node allows.
+// Shows a new version of an application before it is written, and then stores it or rolls it out. Dry runs tell which
+// of the two the node allows.
 
 import { ApiError, doubtsOf, hasStatus, send, warningsOf, write } from './api.js';
 import { element } from './dom.js';
 import { addressOf, announce, redraw, reload } from './page.js';
 import { isChangeInProgress } from './status.js';
-import { button, card, cardBody, counted, errorNotice, field, notice, warningNotices } from './widgets.js';
+import { button, card, cardBody, counted, digitsOf, errorNotice, field, notice, warningNotices } from './widgets.js';
 
 /**
+ * @import {Content} from './dom.js'
  * @import {Query} from './api.js'
  * @import {ApplicationFrame} from './application.js'
  * @import {Comparison} from './differences.js'
@@ -27,10 +28,10 @@ import { button, card, cardBody, counted, errorNotice, field, notice, warningNot
 /** @param {Partial<Rollout & Proposal>} record */
 function describePlan({ steps, bake, approvals }) {
   if (steps) {
-    const sizes = steps.map((hosts, index) => (index === 0 ? counted(hosts.length, 'instance') : `${hosts.length} more`));
+    const sizes = steps.map(({ length }, index) => (index === 0 ? counted(length, 'instance') : `${length} more`));
     return `A rollout tries the change on ${sizes.join(', then on ')}, and watches each step for ${bake} s.`;
   }
-  return approvals ? `The rollout starts after ${counted(approvals, 'approval')}.` : 'The leader checks the proposal first.';
+  return approvals ? `The rollout starts after ${counted(approvals, 'approval')}.` : 'The leader checks it first.';
 }
 
 export class Review {
@@ -78,13 +79,10 @@ export class Review {
     return { method: rollsOut ? 'POST' : 'PUT', path: rollsOut ? `${path}/rollout` : path, query, headers, body };
   }
 
-  /**
-   * @param {boolean} rollsOut
-   * @returns {Promise<Forecast>}
-   */
+  /** @type {(rollsOut: boolean) => Promise<Forecast>} */
   async #forecast(rollsOut) {
     if (rollsOut && this.candidate.comparison.result?.restore) {
-      return { refusal: new ApiError('This version is from an old release, and a rollout would change it.'), warnings: [] };
+      return { refusal: new ApiError('An old release has stored it, so a rollout would change it.'), warnings: [] };
     }
     const { method, path, ...options } = this.#request(rollsOut);
     try {
@@ -111,8 +109,8 @@ export class Review {
       const known = [...this.#store?.warnings ?? [], ...this.#rollout?.warnings ?? []];
       const warnings = [...warningsOf(reply).filter((warning) => !known.includes(warning)), ...doubtsOf(reply)];
       if (!rollsOut) announce('The change is stored.', warnings, addressOf(`${path}/instances`));
-      else if (id) announce('The change is proposed. Send this page to an approver.', warnings, addressOf(path, { proposal: id }));
-      else announce('The rollout has started.', warnings, addressOf(path, { version: version.replaceAll(/\D/g, '') }));
+      else if (id) announce('The change is proposed.', warnings, addressOf(path, { proposal: id }));
+      else announce('The rollout has started.', warnings, addressOf(path, { version: digitsOf(version) }));
     } catch (error) {
       this.#error = error;
       reload();
@@ -127,18 +125,15 @@ export class Review {
     const [store, rollout] = [this.#store, this.#rollout];
     if (!store || !rollout) return null;
     const warnings = [...knownWarnings, ...comparison.result?.warnings ?? [], ...store.warnings, ...rollout.warnings];
-    const isRefusedAlike = store.refusal && (store.refusal.message === rollout.refusal?.message || !this.candidate.etag);
-    /**
-     * @param {string} label
-     * @param {boolean} rollsOut
-     * @param {string} look
-     */
+    const isRefusedAlike = store.refusal
+      && (store.refusal.message === rollout.refusal?.message || !this.candidate.etag);
+    /** @type {(label: string, rollsOut: boolean, look: string) => Content} */
     const action = (label, rollsOut, look) =>
       comparison.result && button(label, () => this.#send(rollsOut), look, { 'aria-disabled': String(this.isBusy) });
     /** @param {string} reason */
     const setReason = (reason) => this.onReason(this.reason = reason);
     return [
-      card('Differences', comparison.secretsButton(), comparison.show()),
+      comparison.card(),
       card('Make the change', null, cardBody(
         warningNotices(warnings),
         !store.refusal && this.#frame.entries.some(isChangeInProgress)

@@ -3,11 +3,11 @@
 
 // The view of a service: its hosts with their endpoints, and its web-hooks.
 
-import { doubtsOf, hasStatus, read, readIfVisible, warningsOf, write } from './api.js';
-import { confirmAction } from './dialog.js';
+import { read, readIfVisible } from './api.js';
+import { confirmWrite } from './dialog.js';
 import { element } from './dom.js';
 import { fleetOfList, instancesPerPage, labelTags, listEnd, stateCell, versionCell } from './instances.js';
-import { addressOf, announce, mayWrite } from './page.js';
+import { addressOf, mayWrite } from './page.js';
 import { entryList } from './status.js';
 import { badge, button, card, cardBody, counted, field, form, heading, nameOf, table, timeAgo } from './widgets.js';
 
@@ -19,8 +19,8 @@ import { badge, button, card, cardBody, counted, field, form, heading, nameOf, t
 /** @param {string} text An endpoint, which may be any text. Only a plain web address becomes a link. */
 function endpointLink(text) {
   const url = URL.parse(text);
-  const isLink = url && ['http:', 'https:'].includes(url.protocol) && !url.username && !url.password;
-  return isLink ? element('a', { href: url.href, target: '_blank', rel: 'noreferrer' }, text) : element('bdi', {}, text);
+  if (!url || !['http:', 'https:'].includes(url.protocol) || url.username || url.password) return text;
+  return element('a', { href: url.href, target: '_blank', rel: 'noreferrer' }, text);
 }
 
 /** @param {Hook} hook */
@@ -30,32 +30,22 @@ function deliveryCell({ failures, last_delivery: time, last_status: status }) {
     element('span.muted', {}, timeAgo(time), ` · ${typeof status === 'number' ? `HTTP status ${status}` : status}`)];
 }
 
-/** @param {string} host Its path. */
-function takeOutOfService(host) {
-  confirmAction({
-    title: `Take ${nameOf(host)} out of service`,
+/** @param {Instance} instance */
+function maintenanceButton({ host, out_of_service: isOut }) {
+  const name = nameOf(host);
+  const takeOut = () => confirmWrite('PUT', `${host}/maintenance`, `${name} is out of service.`, {
+    title: `Take ${name} out of service`,
     text: 'Discovery leaves the host out until it is put back. Its program keeps running.',
     action: 'Take out of service',
     isDestructive: true,
-    reason: 'optional',
-  }, async (reason) => {
-    const reply = await write('PUT', `${host}/maintenance`, { reason });
-    announce(`${nameOf(host)} is out of service.`, [...warningsOf(reply), ...doubtsOf(reply)]);
   });
-}
-
-/** @param {string} host */
-function putBack(host) {
-  confirmAction({
-    title: `Put ${nameOf(host)} back in service`,
+  const putBack = () => confirmWrite('DELETE', `${host}/maintenance`, `${name} is back in service.`, {
+    title: `Put ${name} back in service`,
     text: 'Discovery lists the host again while it is alive.',
     action: 'Put back',
-    reason: 'optional',
-  }, async (reason) => {
-    const reply = await write('DELETE', `${host}/maintenance`, { reason })
-      .catch((error) => (hasStatus(error, 404) ? null : Promise.reject(error))); // It is already back.
-    announce(`${nameOf(host)} is back in service.`, reply ? doubtsOf(reply) : []);
   });
+  const label = isOut ? 'Put back' : 'Take out';
+  return button(`${label}…`, isOut ? putBack : takeOut, '.small', { 'aria-label': `${label} ${name}` });
 }
 
 /** @implements {View} */
@@ -135,15 +125,14 @@ export class Service {
     const reason = this.#maintenance[`${instance.host}/maintenance`]?.reason;
     return [
       [element('strong', {}, name), host?.master === true && [' ', badge('info', 'master')], labelTags(instance)],
-      [stateCell(instance), instance.out_of_service && instance.state !== 'disabled' && element('p.detail', {}, 'It is out of service.'),
+      [stateCell(instance),
+        instance.out_of_service && instance.state !== 'disabled' && element('p.detail', {}, 'It is out of service.'),
         reason && element('p.detail', {}, 'Reason: ', element('bdi', {}, reason))],
       Object.entries(host?.endpoints ?? {}).map(([kind, text]) =>
         element('p', {}, element('span.muted', {}, kind), ' ', endpointLink(text))),
       Object.entries(instance.applications).map(([path, use]) =>
         element('p', {}, element('a', { href: addressOf(path) }, nameOf(path)), ' ', versionCell(use))),
-      instance.out_of_service
-        ? button('Put back…', () => putBack(instance.host), '.small', { 'aria-label': `Put back ${name}` })
-        : host && button('Take out…', () => takeOutOfService(instance.host), '.small', { 'aria-label': `Take out ${name}` }),
+      (host || instance.out_of_service) && maintenanceButton(instance),
     ];
   }
 

@@ -67,7 +67,7 @@ export class SignInForm {
       element('h1', {}, 'Sign in to Nesoi'),
       errorNotice(this.#error),
       allDrafts().some(({ change }) => !change) && notice('info', 'Your edit is kept. Sign in to continue with it.'),
-      !isSecureContext && notice('warning', 'This connection has no HTTPS, so others on the network can read your token.'),
+      !isSecureContext && notice('warning', 'Without HTTPS, others on the network can read your token.'),
       provider && [
         button(`Sign in with ${new URL(provider.issuer).host}`, () => this.#useProvider(provider), '.primary'),
         element('p.muted', {}, 'or')],

@@ -9,7 +9,7 @@ import { badge, timeAgo } from './widgets.js';
 
 /**
  * @import {StatusEntry} from './types.js'
- * @import {Tone} from './widgets.js'
+ * @import {Look} from './widgets.js'
  */
 
 /** @param {StatusEntry} entry */
@@ -17,10 +17,7 @@ export function isChangeInProgress({ type }) {
   return type === 'rollout-waiting' || type === 'rollout-running';
 }
 
-/**
- * @param {StatusEntry} entry
- * @returns {{tone: Tone, label: string}}
- */
+/** @type {(entry: StatusEntry) => Look} */
 export function lookOfEntry({ type, severity }) {
   if (type === 'rollout-waiting') return { tone: 'info', label: 'Proposal' };
   if (type === 'rollout-running') return { tone: 'info', label: 'Rolling out' };

@@ -5,12 +5,12 @@
 
 import { element } from './dom.js';
 import { dot, lookOfInstance } from './instances.js';
-import { badge, card, counted, nameOf, notice } from './widgets.js';
+import { badge, card, cardBody, counted, nameOf, notice } from './widgets.js';
 
 /**
+ * @import {Content} from './dom.js'
  * @import {Instance, Instances, Reading, Rollout, RolloutHost, Turns} from './types.js'
- * @import {Tone} from './widgets.js'
- * @typedef {{tone: Tone, label: string}} Look
+ * @import {Look} from './widgets.js'
  */
 
 const maxHosts = 40;
@@ -62,10 +62,7 @@ function namesOf(hosts) {
   return hosts.slice(0, maxHosts).map(nameOf).join(', ') + (rest > 0 ? ` and ${rest.toLocaleString('en')} more` : '');
 }
 
-/**
- * @param {RolloutHost[]} hosts
- * @param {(host: RolloutHost) => string} describe
- */
+/** @type {(hosts: RolloutHost[], describe: (host: RolloutHost) => string) => Content} */
 function linesByCause(hosts, describe) {
   return [...Map.groupBy(hosts, describe)].map(([cause, same]) =>
     element('p.muted', {}, `${cause}: ${namesOf(same.map(({ host }) => host))}`));
@@ -105,7 +102,8 @@ export function stepsCard(rollout, { application, list, turns, readings }) {
   const sites = new Map(rollout.waves?.sites.flatMap(({ label, hosts }) => hosts.map((host) => [host, label])));
   const isRunning = rollout.state === 'running';
   /** @param {Instance | undefined} instance */
-  const hasChange = (instance) => instance?.state === 'serving' && instance.applications[application]?.status === 'candidate';
+  const hasChange = (instance) =>
+    instance?.state === 'serving' && instance.applications[application]?.status === 'candidate';
 
   /** @param {string} host */
   const chip = (host) => {
@@ -130,7 +128,7 @@ export function stepsCard(rollout, { application, list, turns, readings }) {
         hosts.length > maxHosts && element('li', {}, `and ${(hosts.length - maxHosts).toLocaleString('en')} more`)),
       lastReadings(readings.filter(({ step }) => step === index + 1)));
   });
-  return card('Steps', element('span.muted', {}, `Each must stay healthy for ${rollout.bake} s.`), element('div.card-body', {},
+  return card('Steps', element('span.muted', {}, `Each must stay healthy for ${rollout.bake} s.`), cardBody(
     turns?.lost?.length ? notice('warning', `These sites are out of reach: ${turns.lost.join(', ')}`) : null,
     isRunning && turns?.awaited_service
       && notice('warning', `The next batch waits, because instances of ${turns.awaited_service} are down.`),

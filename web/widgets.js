@@ -10,12 +10,10 @@ import { element } from './dom.js';
  * @import {Content, Properties} from './dom.js'
  * @import {Gap} from './types.js'
  * @typedef {'good' | 'info' | 'warning' | 'bad' | 'neutral'} Tone
+ * @typedef {{tone: Tone, label: string}} Look
  */
 
-/**
- * @param {number} count
- * @param {string} noun
- */
+/** @type {(count: number, noun: string) => string} */
 export function counted(count, noun) {
   return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 }
@@ -28,6 +26,11 @@ export function nameOf(path) {
 /** @param {string} etag */
 export function unquoted(etag) {
   return etag.replaceAll('"', '');
+}
+
+/** @param {string} version Of a rollout. The addresses of the page have only its digits. */
+export function digitsOf(version) {
+  return version.replaceAll(/\D/g, '');
 }
 
 /** @param {string} timestamp Such as "2027-01-09 14:00:23.134163", in UTC. */
@@ -56,18 +59,12 @@ export function timeAgo(timestamp) {
   return element('time', { datetime: date.toISOString(), title: `${timestamp.slice(0, 19)} UTC` }, text);
 }
 
-/**
- * @param {Tone} tone
- * @param {Content} text
- */
+/** @type {(tone: Tone, text: Content) => Content} */
 export function badge(tone, text) {
   return element(`span.badge.${tone}`, {}, text);
 }
 
-/**
- * @param {Tone} tone
- * @param {Content[]} content
- */
+/** @type {(tone: Tone, ...content: Content[]) => Content} */
 export function notice(tone, ...content) {
   return element(`div.notice.${tone}`, {}, element('div', {}, content));
 }
@@ -100,12 +97,7 @@ export function button(label, action, look = '', properties = {}) {
   return element(`button.button${look}`, { type: 'button', onclick: action, ...properties }, label);
 }
 
-/**
- * @param {string} label
- * @param {string} value
- * @param {(value: string) => void} change
- * @param {Properties} properties
- */
+/** @type {(label: string, value: string, change: (value: string) => void, properties?: Properties) => Content} */
 export function field(label, value, change, properties = {}) {
   /** @param {Event} event */
   const oninput = (event) => change(/** @type {HTMLInputElement} */ (event.target).value);
@@ -113,11 +105,7 @@ export function field(label, value, change, properties = {}) {
     element('input', { type: 'text', autocomplete: 'off', value, oninput, ...properties }));
 }
 
-/**
- * @param {string} look
- * @param {() => unknown} submit
- * @param {Content[]} content
- */
+/** @type {(look: string, submit: () => unknown, ...content: Content[]) => Content} */
 export function form(look, submit, ...content) {
   /** @param {Event} event */
   const onsubmit = (event) => {
@@ -142,11 +130,7 @@ export function cardBody(...content) {
   return element('div.card-body', {}, content);
 }
 
-/**
- * @param {string} kind
- * @param {string} name
- * @param {Content[]} facts
- */
+/** @type {(kind: string, name: string, ...facts: Content[]) => Content} */
 export function heading(kind, name, ...facts) {
   return element('div.heading', {},
     element('nav.trail', { 'aria-label': 'Breadcrumb' }, element('a', { href: '#/' }, 'Overview'), ` / ${kind}`),

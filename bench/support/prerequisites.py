@@ -14,7 +14,8 @@ from support.servers import BenchError
 SOURCE = Path(__file__).resolve().parents[2]
 # By program
 PACKAGES = {"wrk": "wrk", "openssl": "openssl", "curl": "curl", "etcd": "etcd-server", "nginx": "nginx-light",
-            "redis-server": "redis-server", "dnsperf": "dnsperf", "dnsmasq": "dnsmasq-base"}
+            "redis-server": "redis-server", "dnsperf": "dnsperf", "dnsmasq": "dnsmasq-base",
+            "chromedriver": "chromium-driver"}
 SERVICES = ("etcd", "nginx", "redis-server")
 SEARCH_PATH = os.environ.get("PATH", "") + os.pathsep + "/usr/sbin"  # contains nginx and is often missing in PATH
 

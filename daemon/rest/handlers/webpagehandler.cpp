@@ -8,6 +8,7 @@
 #include "rest/writes/httpwrite.h"
 
 #include <QCryptographicHash>
+#include <QDir>
 #include <QDirIterator>
 #include <QHash>
 #include <QJsonObject>
@@ -43,6 +44,16 @@ QHash<QByteArray, Response> loadPageFiles()
         files.insert(file.fileName().toLatin1(), response);
     }
     return files;
+}
+
+/// Names all modules in the page. Otherwise a browser would find them import by import, with a round trip for each
+/// level.
+QByteArray loadPage()
+{
+    QByteArray links;
+    for (const QString &module : QDir(u":/ui"_s).entryList({u"*.js"_s}))
+        links += R"(  <link rel="modulepreload" href=")" + module.toLatin1() + R"(" nonce="{{nonce}}">)" + '\n';
+    return QResource(u":/ui/index.html"_s).uncompressedData().replace("</head>", links + "</head>");
 }
 
 /// Users' files have the same origin as the page. So the policy allows scripts and styles by a nonce, not by 'self'.
@@ -84,7 +95,7 @@ std::optional<Response> getWebPage(const ApiCall &call)
         return webPageIsOff();
     if (!call.target.path.endsWith('/'))
         return redirectToWebPage();
-    static const QByteArray page = QResource(u":/ui/index.html"_s).uncompressedData();
+    static const QByteArray page = loadPage();
     QByteArray random(16, Qt::Uninitialized);
     randombytes_buf(random.data(), size_t(random.size()));
     const QByteArray nonce = random.toHex();
