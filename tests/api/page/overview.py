@@ -53,9 +53,9 @@ class Overview(PolicyTest):
         self.ask("admin", 400, "GET", "/overview?limit=0")
 
     def test_what_the_token_may_not_read_is_not_even_counted(self) -> None:
-        self.add_token("nobody", {})
+        self.add_token("powerless", {})
         self.add_token("limited", {"/app/shop": "read", "/srv/shop/web2": "read"})
-        self.assertEqual(self.listed(client="nobody"), [(0, []), (0, [])])
+        self.assertEqual(self.listed(client="powerless"), [(0, []), (0, [])])
         self.assertEqual(self.listed(client="auditor"), [(1, ["shop"]), (0, [])])
         for shown in self.ask("limited", 200, "GET", "/overview").json().values():
             self.assertEqual([(group["count"], group["hosts"]) for entry in shown["entries"]
