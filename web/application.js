@@ -19,7 +19,7 @@ import { card, cardBody, counted, heading, nameOf, table, timeAgo, versionName }
 const tabs = { Files: '', Instances: '/instances', History: '/history', Rollout: '/rollout' };
 
 export class ApplicationFrame {
-  /** Null if the application does not exist. @type {{updated_at: string} | null} */
+  /** Null if the application does not exist. @type {{updated_at: string, config_file?: any} | null} */
   stored = null;
   /** The first page. @type {Instances} */
   list = { instances: [], incomplete: [] };

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // The view of one proposal or rollout. It stays with the change that it has shown first, so that a later one cannot
-// slip under the button of an approver.
+// take its place in front of an approver.
 
 import { queryText, read, readIfPresent } from './api.js';
 import { ApplicationFrame } from './application.js';
@@ -18,7 +18,7 @@ import { badge, button, card, cardBody, digitsOf, nameOf, notice, timeAgo, unquo
 /**
  * @import {Content} from './dom.js'
  * @import {View} from './page.js'
- * @import {Proposal, Reading, Rollout, Turns, Version} from './types.js'
+ * @import {Instance, Proposal, Reading, Rollout, Turns, Version} from './types.js'
  *
  * @typedef {{proposal?: string, version?: string}} Identity `version` has only the digits of a rollout's version.
  * @typedef {{proposal?: Proposal, rollout?: Rollout, etag?: string}} Change Only one from the history has an `etag`.
@@ -64,6 +64,18 @@ async function findInHistory(application, wanted) {
   return null;
 }
 
+/**
+ * Says what has become of a promoted change.
+ * @type {(rollout: Rollout, versions: Version[]) => Content}
+ */
+function describeSequel({ base_tag: base }, versions) {
+  const own = versions.find(({ replaces }) => replaces === base);
+  const next = own && versions.find(({ replaces }) => replaces === own.etag);
+  if (next?.revert) return notice('bad', 'It was then reverted automatically, ', timeAgo(next.reverted_at ?? ''), '.');
+  const isReplaced = own ? own !== versions[0] : versions.length === maxEarlierChanges;
+  return isReplaced && element('p', {}, 'The application has changed again since then.');
+}
+
 /** @param {Proposal} proposal */
 function describeProposal({ state, approvals, approved_by: approvers, rejected_by: rejecter, detail }) {
   switch (state) {
@@ -72,7 +84,7 @@ function describeProposal({ state, approvals, approved_by: approvers, rejected_b
         ? `Waiting for approval (${approvers.length} of ${approvals})`
         : 'Waiting for the leader to start the rollout';
     case 'started': return 'The leader has started the rollout.';
-    case 'stored': return 'The change is stored, although no instance could try it.';
+    case 'stored': return 'The change was stored, although no instance could try it.';
     case 'rejected': return [`Rejected by ${rejecter}: `, element('bdi', {}, detail)];
     case 'failed': return `The rollout could not start: ${detail}`;
     default: return 'Another change has superseded the proposal.';
@@ -85,7 +97,7 @@ function describeRollout({ state, step, steps, failure }) {
   switch (state) {
     case 'running': return `The rollout is in ${place}.`;
     case 'promoting': return 'The leader is storing the change.';
-    case 'promoted': return 'The change is stored.';
+    case 'promoted': return 'The change was stored.';
     case 'taken-back':
       return `Rolled back in ${place}. ${failure ? describeFailure(failure) : ''} The change was not stored.`;
     case 'aborted': return `Aborted in ${place}. The change was not stored.`;
@@ -143,6 +155,8 @@ export class ChangeView {
   #turns = null;
   /** @type {Reading[]} */
   #readings = [];
+  /** The latest ones, if the change was promoted. @type {Version[]} */
+  #versions = [];
 
   /**
    * @param {string} path
@@ -178,11 +192,12 @@ export class ChangeView {
     // The warnings of a waiting proposal depend on the present instances.
     const isCompared = comparison?.result && comparison.result.id === (change?.rollout?.version ?? change?.proposal?.id)
       && change?.proposal?.state !== 'waiting';
-    const [turns, readings] = await Promise.all([
+    const [turns, readings, versions] = await Promise.all([
       live && readIfPresent(`${path}/rollout/turns`),
       live?.metrics?.length && readIfPresent(`${path}/rollout/readings`),
+      change?.rollout?.state === 'promoted' ? read(`${path}/history`, { limit: maxEarlierChanges }) : [],
       isCompared || comparison?.load()]);
-    [this.#wanted, this.#change, this.#comparison] = [wanted, change, comparison];
+    [this.#wanted, this.#change, this.#comparison, this.#versions] = [wanted, change, comparison, versions];
     this.#later = changes.length > 0 && change !== changes[0] ? identityOf(changes[0]) : null;
     this.#turns = live && turns?.version === live.version ? turns : null;
     this.#readings = live && readings?.version === live.version ? readings.readings : [];
@@ -212,6 +227,9 @@ export class ChangeView {
     const options = Object.entries(proposal?.options ?? {});
     const approvers = record.approved_by?.join(', ');
     const isReturning = this.#turns?.phase === 'returning';
+    /** @param {Instance} instance */
+    const keepsChange = ({ state, applications }) =>
+      state === 'serving' && applications[path]?.version === rollout?.version;
     const isLive = record.state === 'running' || record.state === 'promoting' || isReturning;
     // A comparison that was read a moment later than its record can belong to the next change.
     const differences = this.#comparison.result;
@@ -231,7 +249,9 @@ export class ChangeView {
           element(`section.card.decision.${tone}`, { 'aria-label': 'Decision' }, cardBody(
             element('p.lead', { role: 'status' },
               rollout ? describeRollout(rollout) : proposal && describeProposal(proposal)),
-            isReturning && element('p', {}, 'The instances are still returning to the stored version.'),
+            rollout && describeSequel(rollout, this.#versions),
+            isReturning && (list.next || list.instances.some(keepsChange))
+              && element('p', {}, 'Instances are still returning to the stored version.'),
             isMatching && differences && (record.state === 'waiting' || record.state === 'running')
               && warningNotices([...differences.warnings, ...record.state === 'waiting' && differences.masked
                 ? ['Part of this change is masked. To see all that you approve, use Show secrets.'] : []]),

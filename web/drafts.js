@@ -34,6 +34,11 @@ export function allDrafts() {
   return /** @type {Draft[]} */ (recallAll('draft '));
 }
 
+/** Returns those that only this tab has. */
+export function unsentDrafts() {
+  return allDrafts().filter(({ change }) => !change);
+}
+
 /** @param {Draft} draft */
 export function keepDraft(draft) {
   const key = keyOf(draft.application, draft.original.path);

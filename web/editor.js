@@ -13,7 +13,7 @@ import { fileTitle, missingFile } from './files.js';
 import { encode, findConflict, merge, normalized, withLineEnds } from './lines.js';
 import { addressOf, mayWrite, redraw, reload } from './page.js';
 import { Review } from './review.js';
-import { button, card, cardBody, errorNotice, notice, numbered, timeAgo, unquoted } from './widgets.js';
+import { button, card, cardBody, errorNotice, isLong, notice, numbered, timeAgo, unquoted } from './widgets.js';
 
 /**
  * @import {Draft} from './drafts.js'
@@ -48,6 +48,7 @@ export class Editor {
     this.paths = [path];
     this.#frame = new ApplicationFrame(path);
     this.#file = query.get('file') ?? '';
+    this.address = addressOf(`${path}/edit`, { file: this.#file });
   }
 
   get #draft() {
@@ -138,9 +139,10 @@ export class Editor {
     const { path, format, encoding } = original;
     const text = withLineEnds(original.text, edited);
     const bytes = encode(text, encoding);
+    const isPlain = !this.#frame.stored?.config_file?.nesoi_file; // It must not get a file by an edit.
     return send('POST', `${application}/check`, {
       headers: { 'If-Match': etag, 'Content-Type': path ? 'application/merge-patch+json' : 'application/octet-stream' },
-      query: { format: !path && format },
+      query: path ? {} : isPlain ? { part: 'config' } : { format },
       body: path ? JSON.stringify({ config: { [path]: { encoding, format, text } } }) : bytes,
     });
   }
@@ -186,12 +188,13 @@ export class Editor {
       !isWritable && notice('warning', 'Your token may not change this application.'),
       draft && !this.#stored && notice('bad', 'This file has been deleted. Your edit stays here until you discard it.'),
       hasVolatileDraft() && notice('warning', 'The browser cannot store your edit. Do not reload this page.'),
+      draft?.change && notice('info', 'This is the text of your last proposal or rollout. It is not stored.'),
       draft && this.#conflictCard(draft),
       card(fileTitle(file), element('span.muted', {}, 'Secrets are not masked here.'),
         numbered(text, element('textarea', {
           'aria-label': 'Text of the file',
           value: text,
-          rows: text.split('\n').length + 1,
+          rows: isLong(text) ? 30 : text.split('\n').length + 1,
           wrap: 'off',
           spellcheck: 'false',
           autocapitalize: 'off',
@@ -203,8 +206,8 @@ export class Editor {
           element('div', { role: 'status' }, this.#news && notice('info', this.#news)),
           errorNotice(this.#error),
           element('div.actions', {},
-            !this.#review && button(this.#isChecking ? 'Checking…' : 'Review', () => this.#beginReview(shown),
-              '.primary', { disabled: draft?.etag !== etag || !isWritable }),
+            !this.#review && button(this.#isChecking ? 'Checking…' : 'Review changes',
+              () => this.#beginReview(shown), '.primary', { disabled: draft?.etag !== etag || !isWritable }),
             draft ? button('Discard…', () => this.#discard(draft))
               : element('a.button', { href: addressOf(this.#frame.path, { file: this.#file }) }, 'Close')))),
       this.#review && element('div.stack', { id: 'review', tabindex: -1 }, this.#review.show(this.#warnings)));

@@ -6,7 +6,6 @@
 import { readIfPresent } from './api.js';
 import { ApplicationFrame } from './application.js';
 import { element } from './dom.js';
-import { findDraft } from './drafts.js';
 import { normalized } from './lines.js';
 import { addressOf, mayWrite, reload } from './page.js';
 import { badge, button, card, cardBody, numbered } from './widgets.js';
@@ -83,11 +82,10 @@ export class Files {
       reload();
     };
     const href = addressOf(`${path}/edit`, { file: file.path });
-    const draft = findDraft(path, file.path);
     return card(fileTitle(file),
       [(this.#contents?.masked || this.#showsSecrets)
         && button(this.#showsSecrets ? 'Hide secrets' : 'Show secrets', toggle, '.small'),
-      (mayWrite(path) || draft) && element('a.button.primary.small', { href }, draft ? 'Continue your edit' : 'Edit')],
+      mayWrite(path) && element('a.button.primary.small', { href }, 'Edit')],
       listing('Text of the file', file.text));
   }
 }

@@ -89,7 +89,7 @@ export function fleetOfList({ instances, counts = {}, next }, application) {
 /** @param {Instance} instance */
 export function stateCell({ state, since, reason, conditions }) {
   const { tone, label } = lookOfInstance(state);
-  return [badge(tone, label), ' ', element('span.muted', {}, timeAgo(since)),
+  return [badge(tone, label), ' ', element('span.muted', {}, timeAgo(since, true)),
     [reason, ...Object.values(conditions)].map((sentence) => sentence && element('p.detail', {}, sentence))];
 }
 

@@ -6,10 +6,10 @@
 import { forgetResponses, hasStatus } from './api.js';
 import { confirmAction } from './dialog.js';
 import { element, render } from './dom.js';
-import { allDrafts } from './drafts.js';
+import { unsentDrafts } from './drafts.js';
 import { Follower } from './follower.js';
 import { finishSignIn } from './openid.js';
-import { events, ownName, page } from './page.js';
+import { addressOf, events, ownName, page } from './page.js';
 import { viewAt } from './routes.js';
 import { currentSession, setSession } from './session.js';
 import { SignInForm } from './signin.js';
@@ -24,10 +24,6 @@ let follower = null;
 let signInForm = null;
 /** The last view, which stays on the screen while the next one loads. @type {import('./dom.js').Content} */
 let lastContent = null;
-
-function hasUnsentDraft() {
-  return allDrafts().some(({ change }) => !change);
-}
 
 function navigate() {
   follower?.stop();
@@ -66,10 +62,10 @@ function signOut() {
     forgetAll();
     location.reload();
   };
-  if (!hasUnsentDraft()) return leave();
+  if (unsentDrafts().length === 0) return leave();
   return confirmAction({
     title: 'Sign out',
-    text: `This discards your edits of ${[...new Set(allDrafts().map(({ application }) => application))].join(', ')}.`,
+    text: 'This discards the edits that you have not stored.',
     action: 'Discard and sign out',
     isDestructive: true,
   }, leave);
@@ -78,7 +74,7 @@ function signOut() {
 function account() {
   const session = currentSession();
   const { token, other_tokens: others } = page.index;
-  if (page.cluster?.open) return element('span.muted', {}, 'Open node');
+  if (page.cluster?.open) return element('span.muted', {}, 'This node needs no token');
   if (!session) return button('Sign in', () => askToSignIn(null), '.small');
   /** @param {Event} event */
   const onchange = (event) => {
@@ -113,7 +109,7 @@ function connectionOf({ error, confirmedAt }) {
       + 'you change here can be overwritten later.';
     return { tone: 'warning', label: 'Cut off', text };
   }
-  return page.cluster ? { tone: 'good', label: 'Live' } : { tone: 'neutral', label: 'Connecting' };
+  return confirmedAt || error ? { tone: 'good', label: 'Live' } : { tone: 'neutral', label: 'Loading…' };
 }
 
 function outcomeMessage() {
@@ -127,6 +123,16 @@ function outcomeMessage() {
     button('Dismiss', dismiss, '.small')));
 }
 
+/** Leads back to each edit, even if its file has been deleted. */
+function draftNotices() {
+  return unsentDrafts().map(({ application, original: { path } }) => {
+    const href = addressOf(`${application}/edit`, { file: path });
+    return href !== location.hash && notice('info',
+      `You have not stored your edit of ${application}${path && `: ${path}`}. `,
+      element('a', { href }, 'Continue your edit'));
+  });
+}
+
 function draw() {
   if (signInForm || !follower) {
     document.title = 'Sign in · Nesoi';
@@ -135,7 +141,7 @@ function draw() {
   const { view, error, confirmedAt } = follower;
   const { tone, label, text } = connectionOf(follower);
   const isLoading = !confirmedAt && !error;
-  if (confirmedAt) lastContent = element('div.view', { key: view.title }, view.show());
+  if (confirmedAt) lastContent = element('div.view', { key: view.title }, draftNotices(), view.show());
   else if (error) lastContent = element('div.view', {}, element('h1', {}, view.title), !text && errorNotice(error));
   document.title = `${view.title} · Nesoi`;
   return render(root, [
@@ -159,7 +165,7 @@ events.addEventListener('reload', () => {
 addEventListener('hashchange', navigate);
 document.addEventListener('visibilitychange', () => document.hidden || follower?.reload());
 addEventListener('beforeunload', (event) => {
-  if (hasUnsentDraft() && !signInForm?.isLeaving) event.preventDefault();
+  if (unsentDrafts().length > 0 && !signInForm?.isLeaving) event.preventDefault();
 });
 
 try {

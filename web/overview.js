@@ -42,10 +42,8 @@ function firstSteps() {
   /** @type {(title: string, command: string) => Content} */
   const step = (title, command) => element('li', {}, element('h3', {}, title), element('pre.command', {}, command));
   return card('First steps', null, cardBody(
-    element('p', {}, page.cluster?.open
-      ? 'Nothing is stored yet. Run these commands in a terminal, and watch this page.'
-      : 'Nothing is stored that your token may read. To begin, put a token that may write into NESOI_TOKEN, run these '
-        + 'commands in a terminal, and watch this page.'),
+    element('p', {}, 'Run these commands in a terminal, and watch this page.',
+      !page.cluster?.open && ' They need a token that may write, in the variable NESOI_TOKEN.'),
     element('ol.first-steps', {},
       step('Store a configuration',
         `export NESOI_NODE='${node}'\necho 'currency: EUR' | nesoi put /app/shop/config --format yaml`),
@@ -94,7 +92,8 @@ export class Overview {
       this.#entries('Waiting for approval', entries.filter(({ type }) => type === 'rollout-waiting')),
       this.#entries('Rolling out', entries.filter(({ type }) => type === 'rollout-running')),
       gapNotes(incomplete),
-      isEmpty ? firstSteps() : [this.#tiles('Applications', applications), this.#tiles('Services', services)],
+      !isEmpty && [this.#tiles('Applications', applications), this.#tiles('Services', services)],
+      !filter && applications.count <= 1 && services.count === 0 && firstSteps(),
       this.#entries('Notes', entries.filter((entry) => entry.severity === 'info' && !isChangeInProgress(entry))),
     ];
   }

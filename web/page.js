@@ -62,7 +62,10 @@ export function announce(text, warnings, address) {
     history.pushState(null, '', address);
     events.dispatchEvent(new Event('navigate'));
   }
-  page.outcome = { text, warnings };
+  const outcome = (page.outcome = { text, warnings });
+  setTimeout(() => { // A plain success would soon contradict the live view.
+    if (page.outcome === outcome && warnings.length === 0) page.outcome = null;
+  }, 8000);
   reload();
 }
 

@@ -130,6 +130,10 @@ export class Review {
     /** @type {(label: string, rollsOut: boolean, look: string) => Content} */
     const action = (label, rollsOut, look) =>
       comparison.result && button(label, () => this.#send(rollsOut), look, { 'aria-disabled': String(this.isBusy) });
+    const isStuck = Boolean(store.refusal && rollout.refusal);
+    /** @type {(what: string, forecast: Forecast) => Content} */
+    const explain = (what, { refusal }) => refusal && element('details', { open: isStuck },
+      element('summary', {}, `Why it cannot be ${what}`), element('p.muted', {}, refusal.message));
     /** @param {string} reason */
     const setReason = (reason) => this.onReason(this.reason = reason);
     return [
@@ -140,13 +144,10 @@ export class Review {
           && notice('warning', 'Another change is in progress. Storing this one ends it.'),
         isRefusedAlike ? errorNotice(store.refusal) : [
           field('Reason', this.reason, setReason, { maxlength: 1000, placeholder: 'Why do you change it?' }),
-          this.candidate.etag && this.#optionFields(),
-          this.candidate.etag && element('p.muted', {}, rollout.record
-            ? describePlan(rollout.record)
-            : `It cannot be rolled out: ${rollout.refusal?.message}`),
-          element('p.muted', {}, store.refusal
-            ? `It cannot be stored directly: ${store.refusal.message}`
-            : 'If you store the change instead, it reaches the instances without a rollout.'),
+          rollout.record && element('p', {}, describePlan(rollout.record)),
+          !store.refusal && element('p', {}, 'If you store the change, it reaches the instances without a rollout.'),
+          this.candidate.etag && [this.#optionFields(isStuck), explain('rolled out', rollout)],
+          explain('stored directly', store),
           errorNotice(this.#error),
           element('div.actions', {},
             rollout.record && action(rollout.record.id ? 'Propose' : 'Roll out', true, '.primary'),
@@ -154,7 +155,8 @@ export class Review {
     ];
   }
 
-  #optionFields() {
+  /** @param {boolean} isStuck No write is possible, but an option may help. */
+  #optionFields(isStuck) {
     const options = this.#options;
     /** @param {Event} event */
     const onchange = (event) => {
@@ -166,10 +168,11 @@ export class Review {
       options[name] = value;
       reload();
     };
-    return element('details', {}, element('summary', {}, 'Options of the rollout'),
+    const open = isStuck || options.allow_untested;
+    return element('details', { open }, element('summary', {}, 'Options of the rollout'),
       element('div.options', {},
         field('Steps', options.steps, setter('steps'), { placeholder: 'Such as 1,50%' }),
-        field('Bake time in seconds', options.bake, setter('bake'), { inputmode: 'numeric' }),
+        field('Bake time in seconds', options.bake, setter('bake'), { type: 'number', min: 0 }),
         element('label.check', {}, element('input', { type: 'checkbox', checked: options.allow_untested, onchange }),
           'Store the change untested if no instance can try it')));
   }

@@ -5,7 +5,7 @@
 
 import { hasStatus, read } from './api.js';
 import { element } from './dom.js';
-import { allDrafts, hasVolatileDraft } from './drafts.js';
+import { hasVolatileDraft, unsentDrafts } from './drafts.js';
 import { beginSignIn } from './openid.js';
 import { redraw } from './page.js';
 import { currentSession, setSession } from './session.js';
@@ -66,7 +66,7 @@ export class SignInForm {
       element('img', { src: 'icon.svg', alt: '', width: 56, height: 56 }),
       element('h1', {}, 'Sign in to Nesoi'),
       errorNotice(this.#error),
-      allDrafts().some(({ change }) => !change) && notice('info', 'Your edit is kept. Sign in to continue with it.'),
+      unsentDrafts().length > 0 && notice('info', 'Your edit is kept. Sign in to continue with it.'),
       !isSecureContext && notice('warning', 'Without HTTPS, others on the network can read your token.'),
       provider && [
         button(`Sign in with ${new URL(provider.issuer).host}`, () => this.#useProvider(provider), '.primary'),

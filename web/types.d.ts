@@ -33,9 +33,10 @@ export type Version = { path: string, etag: string, replaces: string | null, eve
   reverted_at?: string, emergency?: true, revert?: true, untested?: true, overwritten?: true };
 
 export type RolloutHost = { host: string, cause: string, detail?: string };
-export type Rollout = { version: string, state: string, client: string, reason?: string, approved_by?: string[],
-  step: number, steps: string[][], bake: number, skipped: RolloutHost[], tolerated?: RolloutHost[], failure?: RolloutHost,
-  proposal?: string, urgent?: true, metrics?: unknown[], waves?: { sites: { label: string, hosts: string[] }[] } };
+export type Rollout = { version: string, base_tag: string, state: string, client: string, reason?: string,
+  approved_by?: string[], step: number, steps: string[][], bake: number, skipped: RolloutHost[],
+  tolerated?: RolloutHost[], failure?: RolloutHost, proposal?: string, urgent?: true, metrics?: unknown[],
+  waves?: { sites: { label: string, hosts: string[] }[] } };
 export type Proposal = { id: string, state: string, client: string, created_at: string, reason?: string,
   approvals: number, approved_by: string[], options: Record<string, string>, rejected_by?: string, detail?: string };
 export type Turns = { version: string, phase: string, lost?: string[], awaited_service?: string };

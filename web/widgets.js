@@ -48,14 +48,17 @@ export function versionName(timestamp) {
   return element('code.version', { title: `${timestamp} UTC` }, name);
 }
 
-/** @param {string} timestamp */
-export function timeAgo(timestamp) {
+/**
+ * @param {string} timestamp
+ * @param {boolean} isLasting It is the beginning of a state that still holds.
+ */
+export function timeAgo(timestamp, isLasting = false) {
   const date = new Date(secondsOf(timestamp) * 1000);
   const minutes = Math.trunc((Date.now() - date.getTime()) / 60_000);
-  let text = date.toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
-  if (minutes === 0) text = 'just now';
-  else if (minutes > 0 && minutes < 60) text = `${counted(minutes, 'minute')} ago`;
-  else if (minutes > 0 && minutes < 24 * 60) text = `${counted(Math.trunc(minutes / 60), 'hour')} ago`;
+  const span = minutes < 60 ? counted(minutes, 'minute') : counted(Math.trunc(minutes / 60), 'hour');
+  let text = (isLasting ? 'since ' : '') + date.toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+  if (minutes === 0) text = isLasting ? 'for under a minute' : 'just now';
+  else if (minutes > 0 && minutes < 24 * 60) text = isLasting ? `for ${span}` : `${span} ago`;
   return element('time', { datetime: date.toISOString(), title: `${timestamp.slice(0, 19)} UTC` }, text);
 }
 
@@ -149,12 +152,18 @@ export function table(columns, rows) {
       element('tr', { key }, cells.map((cell) => element('td', {}, cell))))));
 }
 
+/** @param {string} text A browser needs too long to lay out all lines of a long one after each key. */
+export function isLong(text) {
+  return text.length > 100_000;
+}
+
 /**
- * Puts line numbers beside a text.
+ * Puts line numbers beside a text, unless it is long and can be edited.
  * @param {string} text
- * @param {Content} body The element that shows it.
+ * @param {import('./dom.js').Element} body Shows the text.
  */
 export function numbered(text, body) {
+  if (body.tag === 'textarea' && isLong(text)) return element('div.code', {}, null, body);
   const numbers = text.split('\n').map((_, index) => index + 1).join('\n');
   return element('div.code', {}, element('pre.numbers', { 'aria-hidden': 'true' }, numbers), body);
 }

@@ -32,6 +32,8 @@ class PageTest(ClientTest):
     def setUp(self) -> None:
         super().setUp()
         self.certificates: list[Path] = []
+        self.fatal_words = self.folder / "fatal-words"
+        self.fatal_words.write_text("broken\n")
 
     def tearDown(self) -> None:
         if "browser" in vars(self):
@@ -107,11 +109,11 @@ class PageTest(ClientTest):
 
     def start_instance(self, host: str, *options: object, application: str = "shop", service: str = "shop") -> Client:
         """Starts `nesoi run` with a stored application, and waits until its host is registered. It writes the file
-        self.folder/SERVICE-HOST, and its health check fails while that contains the word "broken"."""
+        self.folder/SERVICE-HOST, and its health check fails while that contains one of self.fatal_words."""
         file = self.folder / f"{service}-{host}"
         client = self.start_client(None, "run", "--app", f"{application}={file}", "--srv", f"{service}/{host}",
                                    "--on-change", "restart", "--ttl", 3,
-                                   "--check-command", f"sh -c '! grep -q broken {file}'",
+                                   "--check-command", f"sh -c '! grep -qf {self.fatal_words} {file}'",
                                    *options, *self.program(), environment=self.environment())
         self.addCleanup(client.stop)  # This also ends the program.
         eventually(f"{host} is registered", lambda: client.process.poll() is not None

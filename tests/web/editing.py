@@ -38,7 +38,7 @@ class EditInPageTest(PageTest):
         self.browser.paste(TEXT, self.browser.value(TEXT).replace(old, new))
 
     def review_and_store(self) -> None:
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.click("Store")
         self.browser.await_text("The change is stored.")
 
@@ -51,10 +51,10 @@ class EditInPageTest(PageTest):
         self.picture("files")
         self.browser.click("Edit")
         self.replace("max: 20", "max: [")
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.await_text("line", "[role=alert]")
         self.replace("max: [", "max: 30\ncountry: no")
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.await_text("+ 30", ".differences")
         self.assertIn("line 6", self.browser.text(".notice.warning").lower())
         self.browser.fill("Reason", "A larger pool")
@@ -93,16 +93,35 @@ class EditInPageTest(PageTest):
 
         self.open("#/app/latin-1/edit")
         self.replace("né", "€")
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.await_text("Latin-1, which has no character “€”")
+
+    def test_an_application_without_a_file_gets_none(self):
+        self.send(201, "PUT", "/app/plain", b'{"name": "plain", "owner": 1.0, "config": {"2": 1, "1": 2, "old": 3}}')
+        self.start_instance("web1", application="plain")
+        self.open("#/app/plain/edit")
+        self.sign_in(self.alice)
+        self.replace('"old": 3', '"new": null')
+        self.review_and_store()
+        document = json.loads(self.stored("/app/plain"), parse_float=str)
+        self.assertEqual(list(document.pop("config").items()), [("2", 1), ("1", 2), ("new", None)])
+        self.assertEqual(document | {"updated_at": ""}, {"name": "plain", "owner": "1.0", "updated_at": ""})
+        self.open("#/app/plain/edit")
+        self.replace("null", "4")
+        self.browser.click("Review changes")
+        self.browser.click("Options of the rollout")
+        self.browser.fill("Bake time", "1")
+        self.browser.click("Roll out")
+        self.browser.await_text("Promoted")
+        self.assertNotIn("config_file", self.node.get("/app/plain"))
 
     def test_an_edit_that_meets_another_overwrites_nothing_and_can_be_merged(self):
         self.begin_edit("max: 20", "max: 30")
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.await_text("Make the change")
         self.store(FILE.replace("EUR", "CHF"), "Swiss customers")
         self.browser.await_text("The file has changed while you were editing it")
-        self.assertEqual(self.browser.controls("Store") + self.browser.controls("Review"), [])
+        self.assertEqual(self.browser.controls("Store") + self.browser.controls("Review changes"), [])
         self.assertIn("Swiss customers", self.browser.text())
         self.assertIn("CHF", self.browser.text(".differences"))
         self.picture("conflict")
@@ -112,7 +131,7 @@ class EditInPageTest(PageTest):
         self.store(FILE.replace("EUR", "CHF").replace("20", "25"))
         self.browser.click("Merge with my edit")
         self.browser.await_text("You have both changed the same lines")
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.await_text("Line 5 still has a marker")
         self.replace("<<<<<<< your edit\n  max: 30\n=======\n  max: 25\n>>>>>>> the stored version\n", "  max: 35\n")
         self.review_and_store()
@@ -120,7 +139,7 @@ class EditInPageTest(PageTest):
 
     def test_the_node_refuses_an_edit_before_the_page_has_noticed_the_other_one(self):
         self.begin_edit("max: 20", "max: 30")
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.await_text("Make the change")
         self.browser.run("""
             await fetch('../app/shop/config', {method: 'PUT', body: arguments[1], headers: {Authorization: arguments[0]}});
@@ -136,7 +155,7 @@ class EditInPageTest(PageTest):
         self.browser.await_text("Your edit is kept")
         self.browser.reload()
         self.sign_in()
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.await_text("Make the change")
         self.node.limit_files(0)
         self.browser.click("Store")
@@ -149,7 +168,7 @@ class EditInPageTest(PageTest):
 
     def test_after_a_lost_response_the_page_finds_out_that_the_edit_is_stored(self):
         self.begin_edit("max: 20", "max: 30")
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.await_text("Make the change")
         self.browser.run("""
             const send = fetch;
@@ -175,7 +194,7 @@ class EditInPageTest(PageTest):
         self.start_instance("web1")
         self.node.put("/policies/prod", {"covers": "/app/shop", "approvals": 1})
         self.begin_edit("max: 20", "max: 30")
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.await_text("The rollout starts after 1 approval.")
         self.assertEqual(self.browser.controls("Store"), [])
         self.browser.click("Options of the rollout")
@@ -190,7 +209,7 @@ class EditInPageTest(PageTest):
     def test_an_edit_can_be_rolled_out(self):
         self.start_instance("web1")
         self.begin_edit("max: 20", "max: 30")
-        self.browser.click("Review")
+        self.browser.click("Review changes")
         self.browser.click("Options of the rollout")
         self.browser.fill("Bake time", "1")
         self.browser.await_text("watches each step for 1 s")
@@ -234,11 +253,11 @@ class EditInPageTest(PageTest):
         self.send(204, "DELETE", "/app/shop")
         self.browser.await_text("This file has been deleted")
         self.browser.click("History")
+        self.browser.await_text("You have not stored your edit of /app/shop.")
         self.browser.click("elsewhere")
         self.browser.click("Return to this version…")
         self.browser.click("Store")
         self.browser.await_text("The change is stored.")
-        self.browser.click("Files")
         self.browser.click("Continue your edit")
         self.review_and_store()
         self.assertEqual(self.stored().decode(), FILE.replace("20", "30"))

@@ -5,9 +5,10 @@
 
 import json
 import re
+import signal
 
 from support.pages import PageTest
-from support.patience import eventually
+from support.patience import PATIENCE, eventually
 from support.receiver import Receiver
 
 FILE = """\
@@ -67,7 +68,7 @@ class ReviewInPageTest(PageTest):
         self.browser.await_text("Healthy with the change: 1 of 1")
         self.browser.await_text("The rollout is in step 2 of")
         self.picture("rollout")
-        self.browser.await_text("The change is stored.")
+        self.browser.await_text("The change was stored.")
         self.assertEqual(self.browser.url, link)
         self.assertEqual(self.node.get("/app/shop/history")[0]["approved_by"], ["bob"])
         self.assertEqual((self.folder / "shop-web4").read_text(), CHANGED)
@@ -125,6 +126,29 @@ class ReviewInPageTest(PageTest):
         self.browser.fill("Reason", "too early")
         self.browser.click("Withdraw")
         self.browser.await_text("Rejected by alice: too early")
+
+    def test_a_promoted_change_says_when_it_has_been_reverted(self):
+        self.start_instance("web1", "--fallback", "5m")
+        self.node.put("/policies/prod", {"covers": "/app/shop", "auto_revert": True})
+        self.propose(CHANGED, "fails later")
+        self.open("#/app/shop/rollout")
+        self.sign_in(self.bob)
+        self.browser.await_text("The change was stored.")
+        self.assertNotIn("since then", self.browser.text())
+        self.fatal_words.write_text("express\n")
+        self.browser.await_text("It was then reverted automatically", limit=2 * PATIENCE)
+
+    def test_a_dead_instance_is_not_said_to_return(self):
+        instance = self.start_instance("web1")
+        self.propose(CHANGED, "meets a crash", bake=600)
+        self.open("#/app/shop/rollout")
+        self.sign_in(self.bob)
+        self.browser.await_text("Healthy with the change: 1 of 1")
+        self.addCleanup(instance.process.send_signal, signal.SIGCONT)
+        instance.process.send_signal(signal.SIGSTOP)
+        self.browser.await_text("Rolled back in step 1 of 1")
+        self.browser.await_text("1 silent")
+        self.assertNotIn("returning", self.browser.text())
 
     def test_a_rollback_shows_its_cause_and_its_link_outlasts_the_next_rollout(self):
         self.start_fleet(3, 0)

@@ -3,10 +3,13 @@
 
 """What the web page shows of a cluster, its services and its node."""
 
+import os
 import signal
+import subprocess
 
 from support.pages import PageTest
 from support.patience import eventually
+from support.processes import clean_environment
 from support.receiver import Receiver
 
 MARKUP = """<img src=x onerror="window.ran=1"><b>&amp;</b>"""
@@ -19,7 +22,12 @@ class WatchInPageTest(PageTest):
         self.browser.await_text("First steps")
         self.assertEqual(self.browser.url, f"{self.node.url}/ui/")
         self.picture("empty")
-        for name in ("shop", "mail", "billing", "search"):
+        first_step = self.browser.text("li:first-child > .command")
+        shell = {"executable": "bash", "env": clean_environment({"PATH": f"{self.nesoi.parent}:{os.defpath}"})}
+        subprocess.run(first_step, shell=True, check=True, capture_output=True, **shell)
+        self.browser.await_text("shop", ".tile")
+        self.assertIn("nesoi run --app shop", self.browser.text())
+        for name in ("mail", "billing", "search"):
             self.node.put(f"/app/{name}", {"config": {"size": 1}})
         for host in ("web1", "web2", "web3"):
             self.start_instance(host)

@@ -8,6 +8,7 @@
 #include "rest/access/requestnote.h"
 #include "rest/handlers/applicationhandler.h"
 #include "rest/handlers/patchhandler.h"
+#include "rest/handlers/readhandler.h"
 #include "rest/read.h"
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
@@ -36,9 +37,27 @@ struct ProposedChange {
     bool skipsSchema = false; ///< The client may neither read the schema nor write the application.
 };
 
+/// Replaces all of `config`, which a merge patch cannot do. Unlike ?format=json, it gives the application no file.
+Result<Document, Problem> parseProposedConfig(const ApiCall &call)
+{
+    const ResourcePath &path = *call.resource;
+    const RecordPointer current = call.node.store.find(path);
+    if (!current)
+        return *notFound(path).problem;
+    const DocumentLimits limits = documentLimits(call.node);
+    const auto members = parseFileMembers(ConfigFormat::Json, call.request.body, limits);
+    auto object = members ? parseCanonicalObject(current->body(), maxStoredDepth, KeyOrder::Kept) : members.error();
+    if (!object)
+        return object.error();
+    object->set(JsonMember(members->config));
+    return parseBody(call.node, path, printDocument(path, *std::move(object)).text, limits);
+}
+
 Result<Document, Problem> parseProposedApplication(const ApiCall &call)
 {
     const ResourcePath &path = *call.resource;
+    if (call.target.value("part") == "config")
+        return parseProposedConfig(call);
     if (call.target.value("format")) {
         const RecordPointer current = call.node.store.find(path);
         const auto members = parseFileBody(call, current);
@@ -110,20 +129,21 @@ bool mustSkipSchema(const ApiCall &call)
 Result<ProposedChange, Problem> parseProposedChange(const ApiCall &call)
 {
     const auto part = call.target.value("part");
-    if (part && (call.target.value("format") || (*part != "schema" && *part != "both")))
-        return badParameter("part", "schema or both, and cannot be combined with ?format");
+    if (part && (call.target.value("format") || (*part != "schema" && *part != "both" && *part != "config")))
+        return badParameter("part", "schema, both or config, and cannot be combined with ?format");
+    const bool hasSchema = part && *part != "config";
     // Such a check is compared with the stored schema, for example by its conditions.
-    if (const ResourcePath schema = call.resource->part(ResourceKind::Schema); part && call.access) {
+    if (const ResourcePath schema = call.resource->part(ResourceKind::Schema); hasSchema && call.access) {
         if (const auto missing = missingRightTo(Right::Read, call.access->rules, schema))
             return forbidden(*call.access, *missing);
     }
     if (part == "both")
         return parseProposedPair(call);
     const auto document
-        = part ? parseProposedSchema(call, call.request.body) : asWritten(call, parseProposedApplication(call));
+        = hasSchema ? parseProposedSchema(call, call.request.body) : asWritten(call, parseProposedApplication(call));
     if (!document)
         return document.error();
-    if (!part && mustSkipSchema(call))
+    if (!hasSchema && mustSkipSchema(call))
         return ProposedChange{.document = *document, .check = {document->path, {}}, .skipsSchema = true};
     const bool isHidden = hasHiddenCounterpart(call.access, document->path);
     return ProposedChange{*document, SchemaCheck::of(*document, call.node.store, isHidden)};

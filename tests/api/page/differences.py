@@ -310,6 +310,18 @@ class Contents(DifferenceTest):
         self.assertNotIn("20", contents["files"][0]["text"])
         self.assertEqual(json.loads(contents["patches"]), {"eu": {"pool": "***"}})
 
+    def test_a_check_can_replace_the_config_of_an_application_without_a_file(self) -> None:
+        document = {"name": "shop", "config": {"pool": 20, "old": 1}, "for": {"eu": {"pool": 30}}}
+        self.ask("admin", 200, "PUT", SHOP, document)
+        checked = self.ask("admin", 200, "POST", f"{SHOP}/check?part=config", {"pool": None})
+        self.assertEqual(json.loads(checked.body), document | {"config": {"pool": None}})
+        self.ask("admin", 400, "POST", f"{SHOP}/check?part=config", b'1, "owner": "me"')
+        self.ask("admin", 404, "POST", "/app/missing/check?part=config", {})
+        self.ask("admin", 201, "PUT", f"{SHOP}/schema", {"required": ["pool"]})
+        self.ask("admin", 422, "POST", f"{SHOP}/check?part=config", {})
+        self.store(b"pool: 20\n")
+        self.ask("admin", 400, "POST", f"{SHOP}/check?part=config", {"pool": 21})
+
     def test_a_patch_of_the_first_document_is_masked_like_it(self) -> None:
         self.store(b"pool: 20\n---\nother: 1\n")
         self.ask("admin", 201, "PUT", f"{SHOP}/schema", {"items": HIDES_POOL})
