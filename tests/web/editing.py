@@ -142,7 +142,8 @@ class EditInPageTest(PageTest):
         self.browser.click("Review changes")
         self.browser.await_text("Make the change")
         self.browser.run("""
-            await fetch('../app/shop/config', {method: 'PUT', body: arguments[1], headers: {Authorization: arguments[0]}});
+            await fetch('../app/shop/config', {method: 'PUT', body: arguments[1],
+                                               headers: {Authorization: arguments[0]}});
             [...document.querySelectorAll('button')].find(button => button.innerText === 'Store')?.click();
         """, f"Bearer {self.node.token}", FILE.replace("EUR", "CHF"))
         self.browser.await_text("The file has changed while you were editing it")

@@ -62,7 +62,7 @@ class LinesOfPageTest(unittest.TestCase):
         for count in [*range(1, 200), 20_000]:
             lines = [self.random.choice("ab}") + self.random.choice(("\n", "\r\n", "\r")) for _ in range(count)]
             edited = ["new\n" if self.random.random() < 0.2 / (1 + count // 1000) else line for line in lines]
-            original, wanted = ("".join(f"{index}\n{line}" for index, line in enumerate(one)) for one in (lines, edited))
+            original, wanted = ("".join(f"{i}\n{line}" for i, line in enumerate(one)) for one in (lines, edited))
             cases.append([original, wanted.replace("\r\n", "\n").replace("\r", "\n")])
             expected.append(wanted.splitlines(keepends=True))
         for wanted, result in zip(expected, call("withLineEnds", cases)):

@@ -161,8 +161,8 @@ class WatchInPageTest(PageTest):
             self.browser.reload()
             check(count)
             if view == "#/srv/shop":
-                self.assertEqual(self.browser.run("return [...document.querySelectorAll('td a[target]')].map(a => a.href)"),
-                                 ["http://shop.example/%22%3E%3Cb%3E"])
+                links = self.browser.run("return [...document.querySelectorAll('td a[target]')].map(a => a.href)")
+                self.assertEqual(links, ["http://shop.example/%22%3E%3Cb%3E"])
         self.browser.click("Withdraw…")
         self.browser.fill("Reason", MARKUP)
         self.browser.click("Withdraw")
