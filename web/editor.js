@@ -188,7 +188,7 @@ export class Editor {
       !isWritable && notice('warning', 'Your token may not change this application.'),
       draft && !this.#stored && notice('bad', 'This file has been deleted. Your edit stays here until you discard it.'),
       hasVolatileDraft() && notice('warning', 'The browser cannot store your edit. Do not reload this page.'),
-      draft?.change && notice('info', 'This is the text of your last proposal or rollout. It is not stored.'),
+      draft?.change && notice('info', 'This is the text of your last proposal or rollout.'),
       draft && this.#conflictCard(draft),
       card(fileTitle(file), element('span.muted', {}, 'Secrets are not masked here.'),
         numbered(text, element('textarea', {

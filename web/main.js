@@ -31,10 +31,11 @@ function navigate() {
   for (const dialog of document.querySelectorAll('dialog')) dialog.close();
   [signInForm, page.outcome] = [null, null];
   let isNew = true;
-  const current = new Follower(viewAt(location.hash), () => {
+  const { hash } = location;
+  const current = new Follower(viewAt(hash), () => {
     const { view, error } = current;
     if (hasStatus(error, 401)) return askToSignIn(currentSession() && error);
-    if (view.address && view.address !== location.hash) history.replaceState(null, '', view.address);
+    if (view.address && view.address !== hash && location.hash === hash) history.replaceState(null, '', view.address);
     draw();
     if (isNew) {
       scrollTo(0, 0);

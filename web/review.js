@@ -48,6 +48,7 @@ export class Review {
   /** @type {Forecast | null} */
   #rollout = null;
   #latestForecast = 0;
+  #wasStuck = false;
   /** @type {unknown} */
   #error = null;
 
@@ -128,8 +129,8 @@ export class Review {
     const isRefusedAlike = store.refusal
       && (store.refusal.message === rollout.refusal?.message || !this.candidate.etag);
     /** @type {(label: string, rollsOut: boolean, look: string) => Content} */
-    const action = (label, rollsOut, look) =>
-      comparison.result && button(label, () => this.#send(rollsOut), look, { 'aria-disabled': String(this.isBusy) });
+    const action = (label, rollsOut, look) => button(label, () => this.#send(rollsOut), look,
+      { 'aria-disabled': String(this.isBusy), disabled: !comparison.result || !(rollsOut ? rollout : store).record });
     const isStuck = Boolean(store.refusal && rollout.refusal);
     /** @type {(what: string, forecast: Forecast) => Content} */
     const explain = (what, { refusal }) => refusal && element('details', { open: isStuck },
@@ -149,9 +150,9 @@ export class Review {
           this.candidate.etag && [this.#optionFields(isStuck), explain('rolled out', rollout)],
           explain('stored directly', store),
           errorNotice(this.#error),
-          element('div.actions', {},
-            rollout.record && action(rollout.record.id ? 'Propose' : 'Roll out', true, '.primary'),
-            !store.refusal && action('Store', false, rollout.record ? '' : '.primary'))])),
+          element('div.actions', {}, // Each button keeps its place, so that a click cannot hit the other one.
+            action(rollout.record?.id ? 'Propose' : 'Roll out', true, rollout.record ? '.primary' : ''),
+            action('Store', false, rollout.record || store.refusal ? '' : '.primary'))])),
     ];
   }
 
@@ -168,8 +169,8 @@ export class Review {
       options[name] = value;
       reload();
     };
-    const open = isStuck || options.allow_untested;
-    return element('details', { open }, element('summary', {}, 'Options of the rollout'),
+    this.#wasStuck ||= isStuck; // The fields must not close while a person types in them.
+    return element('details', { open: this.#wasStuck }, element('summary', {}, 'Options of the rollout'),
       element('div.options', {},
         field('Steps', options.steps, setter('steps'), { placeholder: 'Such as 1,50%' }),
         field('Bake time in seconds', options.bake, setter('bake'), { type: 'number', min: 0 }),
