@@ -98,7 +98,6 @@ class EditInPageTest(PageTest):
 
     def test_an_application_without_a_file_gets_none(self):
         self.send(201, "PUT", "/app/plain", b'{"name": "plain", "owner": 1.0, "config": {"2": 1, "1": 2, "old": 3}}')
-        self.start_instance("web1", application="plain")
         self.open("#/app/plain/edit")
         self.sign_in(self.alice)
         self.replace('"old": 3', '"new": null')
@@ -106,6 +105,7 @@ class EditInPageTest(PageTest):
         document = json.loads(self.stored("/app/plain"), parse_float=str)
         self.assertEqual(list(document.pop("config").items()), [("2", 1), ("1", 2), ("new", None)])
         self.assertEqual(document | {"updated_at": ""}, {"name": "plain", "owner": "1.0", "updated_at": ""})
+        self.start_instance("web1", application="plain")
         self.open("#/app/plain/edit")
         self.replace("null", "4")
         self.browser.click("Review changes")

@@ -74,8 +74,9 @@ class ReviewInPageTest(PageTest):
         self.assertEqual((self.folder / "shop-web4").read_text(), CHANGED)
 
     def test_an_approver_sees_all_that_the_client_shows(self):
-        self.start_fleet(1, 1)
+        self.start_fleet(0, 1)
         self.run_nesoi("set", "/app/shop", "pool.min=7", "--emergency", "--reason", "an outage")
+        self.start_instance("web1")
         self.propose(CHANGED + "country: no\n", "from git")
         shown = self.call(None, "approve", "/app/shop", environment=self.environment(self.bob))
         self.open("#/app/shop/rollout")
