@@ -144,6 +144,7 @@ class FailingCandidates(CandidateTest):
         relay.await_request(ROLLOUT, 3)
         relay.responses.clear()
         self.await_using(self.roll_out(b"4\n"))
+        eventually("the program has read the file", lambda: "4" in (self.folder / "tried").read_text())
         self.assertEqual([line for line in (self.folder / "tried").read_text().split() if line != "1"], ["2", "3", "4"])
 
     def test_going_back_needs_no_node_and_happens_once(self):
