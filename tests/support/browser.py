@@ -110,7 +110,9 @@ class Browser:
             raise
 
     def await_text(self, text: str, selector: str = "body", limit: float = PATIENCE) -> None:
-        self.wait(f"the page shows {text!r}", lambda: text in self.text(selector), limit)
+        """The previous view stays on the screen while the next one loads, and does not count."""
+        is_loading = "return !!document.querySelector('[aria-busy=true]')"
+        self.wait(f"the page shows {text!r}", lambda: not self.run(is_loading) and text in self.text(selector), limit)
 
     def await_no_text(self, text: str, selector: str = "body", limit: float = PATIENCE) -> None:
         self.wait(f"the page does not show {text!r}", lambda: text not in self.text(selector), limit)
