@@ -72,7 +72,8 @@ export class Follower {
       page.cluster = JSON.parse(text);
       const revision = headers.get('Nesoi-Revision');
       const age = (performance.now() - this.#loadedAt) / 1000;
-      if (isForced || revision !== this.#revision || age > (this.view.maxAge ?? Infinity)) {
+      const isUnchanged = revision !== null && revision === this.#revision; // An older node or a proxy may send none.
+      if (isForced || !isUnchanged || age > (this.view.maxAge ?? Infinity)) {
         // Both must have ended before the next attempt begins.
         const [index, view] = await Promise.allSettled([read('/', { writable: this.view.paths }), this.view.load()]);
         if (index.status === 'rejected') throw index.reason;

@@ -220,3 +220,17 @@ class WatchInPageTest(PageTest):
         self.browser.wait("the last four requests were for /cluster", lambda: self.browser.run("""
             const requests = performance.getEntriesByType('resource');
             return requests.slice(-4).every(({name}) => name.endsWith('/cluster'));"""))
+
+    def test_a_view_stays_current_if_the_revision_does_not_arrive(self):
+        self.node = self.start_node()
+        self.open()
+        self.browser.await_text("First steps")
+        self.browser.run("""
+            const send = fetch;
+            window.fetch = async (url, options) => {
+                const response = await send(url, options);
+                return url === '../cluster' ? new Response(await response.text()) : response;
+            };""")
+        for name in ("first", "second", "third"):
+            self.node.put(f"/app/{name}", {"config": {}})
+            self.browser.await_text(name, ".tile")
