@@ -25,6 +25,12 @@ void Response::addWarnings(const ApiWarnings &warnings)
         addField("Nesoi-Warning-Fields", QByteArray::fromStdString(headers.fields));
 }
 
+void Response::forbidExecution()
+{
+    addField("X-Content-Type-Options", "nosniff");
+    addField("Content-Security-Policy", "default-src 'none'; sandbox");
+}
+
 Response Response::refusal(const Problem &problem)
 {
     Response response = of(problem);

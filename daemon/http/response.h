@@ -42,6 +42,8 @@ struct Response {
 
     void addField(QByteArrayView name, QByteArray value) { fields.emplace_back(name, std::move(value)); }
     void addWarnings(const ApiWarnings &warnings); ///< Call it at most once.
+    /// Forbids browsers to run the body as a script or a page. A user's text may be HTML or JavaScript.
+    void forbidExecution();
 };
 
 /// The status and all header fields of a response, which must outlive it.

@@ -67,9 +67,7 @@ Response responseWithFile(const Record &application, const ConfigFile &file)
                       .body = toByteArray(file.bytes()),
                       .entityTag = entityTag(application)};
     response.addField("Nesoi-Format", toByteArray(formatName(file.format)));
-    // A file may be HTML or JavaScript. No browser may run it with the rights of this origin.
-    response.addField("X-Content-Type-Options", "nosniff");
-    response.addField("Content-Security-Policy", "default-src 'none'; sandbox");
+    response.forbidExecution();
     return response;
 }
 

@@ -129,9 +129,7 @@ std::optional<Response> getSecretValue(const ApiCall &call)
                       .body = *decryptSecret(*keys, records->front()),
                       .fields = {{"Nesoi-Secret-Version", toByteArray(id)}},
                       .isSecret = true};
-    // A page that loads the value as a script could learn it, and the value itself may be HTML or JavaScript.
-    response.addField("X-Content-Type-Options", "nosniff");
-    response.addField("Content-Security-Policy", "default-src 'none'; sandbox");
+    response.forbidExecution();
     return response;
 }
 
