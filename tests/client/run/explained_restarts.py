@@ -25,9 +25,10 @@ class ExplainedRestarts(StartTest):
 
     def test_a_change_is_named_while_the_program_starts_but_not_after_it_has_served(self):
         self.start_serving("--start-timeout 600")
-        self.delay_starts(4)
+        (self.folder / "broken-2").touch()
         version = self.store(2)
         self.await_reason("has not passed yet. Nesoi has restarted it for a change of /app/shop.")
+        (self.folder / "broken-2").unlink()
         self.await_serving(version)
         (self.folder / "broken-2").touch()
         self.await_state("unhealthy")
@@ -50,10 +51,13 @@ class ExplainedRestarts(StartTest):
         self.await_reason("Nesoi has restarted it for new hosts in a template.")
 
     def test_a_fallback_and_a_retry_blame_no_change(self):
-        self.start_serving("--fallback 1h")
-        (self.folder / "broken-2").touch()
+        self.start_serving("--fallback 1h --start-timeout 600")
         version = self.store(2)
+        self.await_serving(version)
+        (self.folder / "broken-1").touch()  # The reason ends as soon as the earlier version is healthy.
+        (self.folder / "broken-2").touch()
         self.await_reason("to fall back from a change of /app/shop.")
+        (self.folder / "broken-1").unlink()
         self.await_refusal(version, "check")
         self.await_serving(self.base)
 
