@@ -30,6 +30,12 @@ function(nesoi_target name)
     target_compile_definitions(${name} PRIVATE
         QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_FOREACH QT_NO_KEYWORDS QT_NO_URL_CAST_FROM_STRING)
     nesoi_options(${name})
+
+    # CMake runs moc again if an input of the configuration has changed, but not if a glob finds a new source.
+    get_target_property(sources ${name} SOURCES)
+    set(list ${CMAKE_CURRENT_BINARY_DIR}/${name}-sources.txt)
+    file(CONFIGURE OUTPUT ${list} CONTENT "${sources}")
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${list})
 endfunction()
 
 # nesoi_optimize(NAME): the simulator spends its time in this target, so it is optimized even in a debug build.

@@ -1,10 +1,12 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The strict build, and the stages of a release."""
+"""The strict build, new sources in an existing build, and the stages of a release."""
 
 import json
 import os
+
+from support.needs import needs
 
 from .trees import TreeTest
 
@@ -31,6 +33,35 @@ class StrictBuild(TreeTest):
         self.assertIn("broken", self.expect(1, "scripts/build", "dev"))
         self.write("sample.cpp", "")
         self.expect(0, "scripts/build", "--strict", "dev")
+
+
+@needs("long")
+class NewSources(TreeTest):
+    copied = ["cmake/NesoiTargets.cmake"]
+
+    def test_an_existing_build_runs_moc_for_a_new_source(self):
+        self.write("CMakeLists.txt", """
+            cmake_minimum_required(VERSION 4.4)
+            project(sample CXX)
+            find_package(Qt6 REQUIRED COMPONENTS Core)
+            set(CMAKE_AUTOMOC ON)
+            include(cmake/NesoiTargets.cmake)
+            file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+            add_library(sample STATIC ${sources})
+            target_link_libraries(sample Qt6::Core)
+            nesoi_target(sample)
+        """)
+        self.write("first.cpp", "")
+        self.expect(0, "cmake", "-G", "Ninja", "-B", "build")
+        self.expect(0, "cmake", "--build", "build")
+        self.write("second.cpp", """
+            #include <QObject>
+            class Second : public QObject {
+                Q_OBJECT
+            };
+            #include "second.moc"
+        """)
+        self.expect(0, "cmake", "--build", "build")
 
 
 class OldTools(TreeTest):
