@@ -82,6 +82,14 @@ class OtherSiteTest(PageTest):
     def tearDown(self):
         self.browser.take_problems()  # The browser logs what it refuses to do for these pages.
 
+    def new_node_with_key(self) -> Node:
+        """It has no TLS."""
+        key = self.folder / "cluster.key"
+        self.run_nesoid("--new-cluster-key", key)
+        node = self.new_node("--cors-origin", self.reader, "--cluster-key-file", key)
+        node.token = self.run_nesoid("--cluster-key-file", key, "--admin-token").strip()
+        return node
+
     def store_shop(self) -> None:
         self.shop = self.node.put("/app/shop", {"config": {"password": PASSWORD}})
 
@@ -162,11 +170,7 @@ class OtherSitesAndDevNode(WithoutToken, OtherSiteTest):
 
 class OtherSitesAndAnonymous(WithoutToken, OtherSiteTest):
     def make_node(self) -> Node:
-        key = self.folder / "cluster.key"
-        self.run_nesoid("--new-cluster-key", key)
-        node = self.new_node("--cors-origin", self.reader, "--cluster-key-file", key)
-        node.token = self.run_nesoid("--cluster-key-file", key, "--admin-token").strip()
-        return node
+        return self.new_node_with_key()
 
     def start(self) -> None:
         super().start()
@@ -174,9 +178,8 @@ class OtherSitesAndAnonymous(WithoutToken, OtherSiteTest):
 
 
 class OtherSitesAndTokens(OtherSiteTest):
-    def test_a_site_that_may_read_cannot_write_even_with_a_token(self):
+    def assert_reader_cannot_write(self, url: str) -> None:
         """The browser remembers that a GET may have this header, and then sends the POST without a preflight."""
-        self.start_nodes(1, "--cors-origin", self.reader)
         self.store_shop()
         self.browser.open(self.reader)
         status = self.browser.run("""
@@ -184,9 +187,18 @@ class OtherSitesAndTokens(OtherSiteTest):
             const headers = {Authorization: `Bearer ${token}`};
             const {status} = await fetch(url, {headers});
             await fetch(url, {method: 'POST', headers, body}).catch(() => {});
-            return status;""", self.node.url + HOOKS, self.node.token, self.hook)
+            return status;""", url + HOOKS, self.node.token, self.hook)
         self.assertEqual(status, 200)
         self.assert_unchanged()
+
+    def test_a_site_that_may_read_cannot_write_even_with_a_token(self):
+        self.start_nodes(1, "--cors-origin", self.reader)
+        self.assert_reader_cannot_write(self.node.url)
+
+    def test_nor_can_it_over_plain_http_where_the_browser_sends_no_sec_fetch_site(self):
+        self.node = self.new_node_with_key()
+        self.node.start()
+        self.assert_reader_cannot_write(f"http://node.example:{self.node.port}")
 
 
 class StoredPages(PageTest):

@@ -109,8 +109,9 @@ std::optional<Problem> BrowserRules::checkWrite(const Request &request, bool has
     if (hasToken && !request.head.authorization.toByteArray().toLower().startsWith("bearer "))
         return refuse("A web page can write only with a Bearer token: sign in on the page with your token.");
     // A browser that remembers the preflight of a GET lets a page of --cors-origin send a POST with the same headers.
-    if (hasToken && isFromOtherSite(request))
-        return refuse("Pages of other origins may only read here: use the node's own page, or nesoi.");
+    if (hasToken && (isFromOtherSite(request) || mayBeOfReadingPage(request)))
+        return refuse("Pages of other origins may only read here: use nesoi, or the node's own page. If that is behind "
+                      "a proxy, start the node with --public-url.");
     if (hasToken || isOfOwnPage(request))
         return std::nullopt;
     return refuse("Without a token, only the node's own page may write: open it under the node's IP address or "
@@ -141,10 +142,23 @@ bool BrowserRules::isOfOwnPage(const Request &request) const
         return false;
     if (origin == m_publicOrigin)
         return true;
-    const QByteArray address = "://" + request.head.host.toByteArray();
     const QString host = QUrl::fromEncoded(origin).host();
-    return (origin == m_node.scheme + address || origin == "https" + address) // A proxy may add TLS.
-        && (host == "localhost"_L1 || !QHostAddress(host).isNull());
+    return isOriginOfHost(origin, request) && (host == "localhost"_L1 || !QHostAddress(host).isNull());
+}
+
+/// Over plain HTTP, browsers send Sec-Fetch-Site only to their own machine. Then only Origin shows a page of
+/// --cors-origin.
+bool BrowserRules::mayBeOfReadingPage(const Request &request) const
+{
+    const QByteArray origin = request.field("Origin").value_or(QByteArray());
+    return !request.field("Sec-Fetch-Site") && m_crossOrigin.allows(origin) && origin != m_publicOrigin
+        && !isOriginOfHost(origin, request);
+}
+
+bool BrowserRules::isOriginOfHost(const QByteArray &origin, const Request &request) const
+{
+    const QByteArray address = "://" + request.head.host.toByteArray();
+    return origin == m_node.scheme + address || origin == "https" + address; // A proxy may add TLS.
 }
 
 /// Returns whether the request may come from a web page that pretends that this node is its own origin (DNS rebinding):

@@ -37,6 +37,8 @@ private:
     [[nodiscard]] std::optional<Problem> checkWrite(const Request &request, bool hasToken) const;
     [[nodiscard]] std::optional<Problem> checkForDevNode(const Request &request) const;
     [[nodiscard]] bool isOfOwnPage(const Request &request) const;
+    [[nodiscard]] bool mayBeOfReadingPage(const Request &request) const;
+    [[nodiscard]] bool isOriginOfHost(const QByteArray &origin, const Request &request) const;
     [[nodiscard]] bool isMisdirected(const Request &request) const;
 
     const NodeContext &m_node;

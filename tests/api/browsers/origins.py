@@ -203,6 +203,15 @@ class WithToken(KeyTest):
     def test_a_page_that_may_read_cannot_write_with_its_token(self):
         for site in "cross-site", "same-site":
             self.assert_write(403, {"Origin": OTHER, "Sec-Fetch-Site": site} | self.bearer("dev"))
+        self.assert_write(403, {"Origin": OTHER} | self.bearer("dev"))
+
+    def test_the_own_page_writes_if_all_pages_may_read(self):
+        self.node.kill()
+        self.node.start(options=["--cors-origin", "*", "--public-url", "http://public.example"])
+        for status, origin, more in ((200, "http://nesoi", {}), (200, "http://public.example", {}),
+                                     (200, "https://proxy.example", {"Sec-Fetch-Site": "same-origin"}),
+                                     (403, "http://nesoi:8080", {}), (403, "null", {})):
+            self.assert_write(status, {"Host": "nesoi", "Origin": origin} | more | self.bearer("dev"))
 
     def test_the_page_can_do_only_what_its_token_may(self):
         answer = self.ask("auditor", 403, "PUT", FILE, b"x", {"Origin": self.node.url})
