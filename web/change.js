@@ -10,7 +10,7 @@ import { confirmWrite } from './dialog.js';
 import { Comparison } from './differences.js';
 import { element } from './dom.js';
 import { allDrafts, discardDraft } from './drafts.js';
-import { addressOf, mayWrite, ownName } from './page.js';
+import { addressOf, editorAddress, mayWrite, ownName } from './page.js';
 import { describeFailure, lookOfChange, stepsCard } from './steps.js';
 import { badge, button, card, cardBody, digitsOf, nameOf, notice, timeAgo, unquoted, warningNotices }
   from './widgets.js';
@@ -270,7 +270,7 @@ export class ChangeView {
     if (rollout || proposal?.state !== 'waiting') {
       const draft = lookOfChange((rollout ?? proposal)?.state ?? '').tone !== 'info' && this.#ownDraft();
       return draft && element('div.actions', {},
-        element('a.button', { href: addressOf(`${path}/edit`, { file: draft.original.path }) }, 'Edit this change'));
+        element('a.button', { href: editorAddress(path, draft.original.path) }, 'Edit this change'));
     }
     const { approval_refusal: cannotApprove, rejection_refusal: cannotReject } = this.#comparison?.result ?? {};
     const obstacle = proposal.approved_by.includes(ownName()) ? 'You have approved it.' : cannotApprove;

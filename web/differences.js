@@ -6,7 +6,7 @@
 import { send } from './api.js';
 import { element } from './dom.js';
 import { redraw } from './page.js';
-import { button, card, errorNotice } from './widgets.js';
+import { button, card, errorNotice, secretsButton } from './widgets.js';
 
 /**
  * @import {Query} from './api.js'
@@ -69,8 +69,7 @@ export class Comparison {
       this.#showsSecrets = !this.#showsSecrets;
       return this.load().then(redraw);
     };
-    return (this.result?.masked || this.#showsSecrets)
-      && button(this.#showsSecrets ? 'Hide secrets' : 'Show secrets', toggle, '.small');
+    return secretsButton(this.result?.masked, this.#showsSecrets, toggle);
   }
 
   card() {

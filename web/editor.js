@@ -11,7 +11,7 @@ import { element } from './dom.js';
 import { discardDraft, findDraft, hasVolatileDraft, keepDraft } from './drafts.js';
 import { fileTitle, missingFile } from './files.js';
 import { encode, findConflict, merge, normalized, withLineEnds } from './lines.js';
-import { addressOf, mayWrite, redraw, reload } from './page.js';
+import { addressOf, editorAddress, mayWrite, redraw, reload } from './page.js';
 import { Review } from './review.js';
 import { button, card, cardBody, errorNotice, isLong, notice, numbered, timeAgo, unquoted } from './widgets.js';
 
@@ -48,7 +48,7 @@ export class Editor {
     this.paths = [path];
     this.#frame = new ApplicationFrame(path);
     this.#file = query.get('file') ?? '';
-    this.address = addressOf(`${path}/edit`, { file: this.#file });
+    this.address = editorAddress(path, this.#file);
   }
 
   get #draft() {

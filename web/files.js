@@ -7,8 +7,8 @@ import { readIfPresent } from './api.js';
 import { ApplicationFrame } from './application.js';
 import { element } from './dom.js';
 import { normalized } from './lines.js';
-import { addressOf, mayWrite, reload } from './page.js';
-import { badge, button, card, cardBody, numbered } from './widgets.js';
+import { addressOf, editorAddress, mayWrite, reload } from './page.js';
+import { badge, card, cardBody, numbered, secretsButton } from './widgets.js';
 
 /**
  * @import {Content} from './dom.js'
@@ -81,11 +81,9 @@ export class Files {
       this.#showsSecrets = !this.#showsSecrets;
       reload();
     };
-    const href = addressOf(`${path}/edit`, { file: file.path });
     return card(fileTitle(file),
-      [(this.#contents?.masked || this.#showsSecrets)
-        && button(this.#showsSecrets ? 'Hide secrets' : 'Show secrets', toggle, '.small'),
-      mayWrite(path) && element('a.button.primary.small', { href }, 'Edit')],
+      [secretsButton(this.#contents?.masked, this.#showsSecrets, toggle),
+        mayWrite(path) && element('a.button.primary.small', { href: editorAddress(path, file.path) }, 'Edit')],
       listing('Text of the file', file.text));
   }
 }

@@ -9,7 +9,7 @@ import { element, render } from './dom.js';
 import { unsentDrafts } from './drafts.js';
 import { Follower } from './follower.js';
 import { finishSignIn } from './openid.js';
-import { addressOf, events, ownName, page } from './page.js';
+import { editorAddress, events, ownName, page } from './page.js';
 import { viewAt } from './routes.js';
 import { currentSession, setSession } from './session.js';
 import { SignInForm } from './signin.js';
@@ -127,7 +127,7 @@ function outcomeMessage() {
 /** Leads back to each edit, even if its file has been deleted. */
 function draftNotices() {
   return unsentDrafts().map(({ application, original: { path } }) => {
-    const href = addressOf(`${application}/edit`, { file: path });
+    const href = editorAddress(application, path);
     return href !== location.hash && notice('info',
       `You have not stored your edit of ${application}${path && `: ${path}`}. `,
       element('a', { href }, 'Continue your edit'));

@@ -51,6 +51,11 @@ export function addressOf(path, query = {}) {
   return `#${path}${queryText(query)}`;
 }
 
+/** @type {(application: string, file: string) => string} */
+export function editorAddress(application, file) {
+  return addressOf(`${application}/edit`, { file });
+}
+
 /**
  * Reports that an action has succeeded.
  * @param {string} text

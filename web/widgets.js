@@ -100,6 +100,11 @@ export function button(label, action, look = '', properties = {}) {
   return element(`button.button${look}`, { type: 'button', onclick: action, ...properties }, label);
 }
 
+/** @type {(isMasked: boolean | undefined, isShown: boolean, toggle: () => unknown) => Content} */
+export function secretsButton(isMasked, isShown, toggle) {
+  return (isMasked || isShown) && button(isShown ? 'Hide secrets' : 'Show secrets', toggle, '.small');
+}
+
 /** @type {(label: string, value: string, change: (value: string) => void, properties?: Properties) => Content} */
 export function field(label, value, change, properties = {}) {
   /** @param {Event} event */
