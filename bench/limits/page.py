@@ -37,8 +37,10 @@ class Chromium:
 
     def __init__(self, port: int, profile: Path) -> None:
         self._url = f"http://127.0.0.1:{port}/session"
-        options = ["--headless", "--no-sandbox", "--disable-gpu", "--no-proxy-server", f"--user-data-dir={profile}",
+        options = ["--headless", "--disable-gpu", "--no-proxy-server", f"--user-data-dir={profile}",
                    "--window-size=1280,800", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
+        if os.geteuid() == 0:
+            options.append("--no-sandbox")  # Otherwise Chromium does not start as root.
         session = self.command("POST", "", capabilities={"alwaysMatch": {"goog:chromeOptions": {"args": options}}})
         self._url += f"/{session['sessionId']}"
 
