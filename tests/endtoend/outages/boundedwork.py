@@ -190,7 +190,18 @@ class WebHooks(BoundedTest):
         eventually("all are notified", lambda: len(receiver.notifications) >= 1100)
         other = self.start_node("--seed", f"127.0.0.1:{node.port}", "--priority", 1)
         eventually("it leads", lambda: b"\nnesoi_cluster_is_leader 1" in other.request("GET", "/metrics")[1])
-        other.put("/app/shop", {"config": 2})
-        uri = f"{other.url}/app/shop"
-        eventually("it notifies all", lambda: len({one.json()["name"] for one in receiver.notifications[1100:]
-                                                   if one.json()["uri"] == uri}) == 1100)
+
+        def notify_of_a_change() -> set[str]:
+            """Returns the URIs in the notifications, which name their senders. No web-hook may miss the change."""
+            before = len(receiver.notifications)
+            time = other.put("/app/shop", {"config": before})["updated_at"]
+
+            def received() -> list[dict]:
+                bodies = (one.json() for one in receiver.notifications[before:])
+                return [body for body in bodies if body["updated_at"] == time]
+
+            eventually("all are notified again", lambda: len({body["name"] for body in received()}) == 1100)
+            return {body["uri"] for body in received()}
+
+        # The old leader sends until it learns of the election, and the new one does not repeat what has arrived.
+        eventually("it takes over", lambda: notify_of_a_change() == {f"{other.url}/app/shop"})
