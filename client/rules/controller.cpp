@@ -113,7 +113,9 @@ std::chrono::seconds Controller::observePlace(Ledger &ledger, const TurnPlace &p
     const TurnReason reason = ledger.turn().reason();
     const bool startsAnyway = m_trial.isStarting() && (place.isServiceDown || place.mayStartWithIt);
     const bool isFree = reason == TurnReason::Waves || (reason == TurnReason::Budget && startsAnyway);
-    ledger.observePlace(place, isFree && !isHealthy(), now);
+    const bool awaitsOthers = std::ranges::any_of(
+        m_ledgers, [&ledger](const Ledger &other) { return &other != &ledger && !other.awaitedVersion().empty(); });
+    ledger.observePlace(place, isFree && !isHealthy(), now, awaitsOthers);
     if (m_program == Program::Prepared && needsWaitingVersion(now)) // That saves a start with the earlier version.
         skipQueues(true, now);
     for (Ledger &other : m_ledgers) {

@@ -339,6 +339,34 @@ private Q_SLOTS:
         peer.live(20s, true);
         QCOMPARE(peer.ledger.turnState(), TurnState::Cleared);
     }
+
+    void aTurnHasAllVersionsThatTheCanaryHasPassedWith()
+    {
+        // The answer about the other application is as old as it can be when this instance learns of the success.
+        for (const bool isHeld : {false, true}) {
+            Peer peer;
+            Ledger &other = peer.addApplication({.hasPeers = true});
+            other.store(makeOffer(Offer::Source::Application, "v1", "v1"));
+            peer.live(1s, true);
+            peer.enqueue();
+            other.store(makeOffer(Offer::Source::Application, "v2", "v2"), TurnReason::Budget);
+            const TurnPlace first{.version = "v2", .batchesAhead = 0, .advice = DoubtAdvice::Wait};
+            peer.place->batchesAhead = 9;
+            peer.place->awaitsCanary = true;
+            peer.live(10s, true);
+            TurnPlace outdated = *peer.place;
+            outdated.isHeld = isHeld;
+            const std::chrono::seconds pause = peer.controller.observePlace(other, outdated, peer.now);
+
+            peer.place = first;
+            peer.live(pause, true);
+            QCOMPARE(peer.wanted(), "v1");
+            peer.controller.observePlace(other, first, peer.now);
+            peer.live(TurnPlace::gatheringTime, true);
+            QCOMPARE(peer.wanted(), "v2");
+            QCOMPARE(Peer::textOf(other.wanted()), "v2");
+        }
+    }
 };
 
 QTEST_APPLESS_MAIN(EvidenceTest)

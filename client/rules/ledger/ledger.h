@@ -85,7 +85,7 @@ public:
     /// base: the version of the application that the rollout changes. candidate: null unless this host is to try it.
     void setRollout(std::string base, SharedOffer candidate);
     /// A node has sent the host's place. Controller::observePlace() calls this.
-    void observePlace(const TurnPlace &place, bool isFree, Time now);
+    void observePlace(const TurnPlace &place, bool isFree, Time now, bool awaitsOthers = false);
     /// No stored version is available, so the program needs what the last run has left. copy: may be null.
     void useLocalCopy(const SharedOffer &copy);
     /// The nodes were restored to an older version, on which their rollouts build. kept: good() or the local copy,

@@ -12,11 +12,11 @@
 namespace nesoi::client
 {
 
-void Ledger::observePlace(const TurnPlace &place, bool isFree, Time now)
+void Ledger::observePlace(const TurnPlace &place, bool isFree, Time now, bool awaitsOthers)
 {
     if (m_isDisplaced || place.version.empty() || place.version != awaitedVersion())
         return;
-    m_turn.observe(place, isFree, now);
+    m_turn.observe(place, isFree, now, awaitsOthers);
     if (m_turn.state() != LateState::Trying)
         return;
     // A program that is starting cannot tell whether it would have failed like the others.

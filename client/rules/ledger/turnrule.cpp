@@ -26,7 +26,7 @@ TurnRule::TurnRule(TurnReason reason, Time::duration ownBake)
 {
 }
 
-void TurnRule::observe(const TurnPlace &place, bool isFree, Time now)
+void TurnRule::observe(const TurnPlace &place, bool isFree, Time now, bool awaitsOthers)
 {
     if (m_state == LateState::Trying || (m_reason != TurnReason::Waves && !place.advice))
         return;
@@ -47,8 +47,9 @@ void TurnRule::observe(const TurnPlace &place, bool isFree, Time now)
     const bool isKnown = queuedAt && now <= *queuedAt + maxPause + TurnPlace::gatheringTime;
     if (!isKnown || last.awaitsCanary != place.awaitsCanary || last.isUntried != place.isUntried) {
         m_placeSince = now;
-        const bool followsCanary = isKnown && !place.isUntried;
-        m_gatheredAt = std::max(m_gatheredAt, now + (followsCanary ? gatheringAfterCanary : TurnPlace::gatheringTime));
+        // The places for other applications may be maxPause old, and miss that the canary has passed with those too.
+        const bool isQuick = isKnown && !place.isUntried && !awaitsOthers;
+        m_gatheredAt = std::max(m_gatheredAt, now + (isQuick ? gatheringAfterCanary : TurnPlace::gatheringTime));
     }
     if (last.batchesAhead != place.batchesAhead)
         m_placeSince = now;

@@ -32,7 +32,8 @@ public:
     explicit TurnRule(TurnReason reason = TurnReason::Waves, Time::duration ownBake = {});
 
     /// A node has sent the place for the version. isFree: a restart would cost nothing, so it needs no place.
-    void observe(const TurnPlace &place, bool isFree, Time now);
+    /// awaitsOthers: versions of other applications wait too, and should share this turn.
+    void observe(const TurnPlace &place, bool isFree, Time now, bool awaitsOthers = false);
     /// A newer version replaces the one that waits. The instance keeps its place in the queue.
     void continueWithNext();
     /// The instance has its turn for another application. Returns true if this trial begins, too.
