@@ -11,6 +11,7 @@
 #include "client/transport/clusterclient.h"
 #include "editing/resource/drafts.h"
 #include "editing/resource/draftstore.h"
+#include "editing/resource/savewatch.h"
 #include "editing/resource/unsavedguard.h"
 #include "shell/window/mainwindow.h"
 
@@ -55,6 +56,8 @@ private:
     std::vector<std::unique_ptr<CommandSource>> m_commands;
     MainWindow m_window;
     UnsavedGuard m_unsaved{m_window, m_drafts};
+    SaveWatch m_saves{{m_client, m_catalog, m_window.banners(), {}, &m_drafts},
+                      [this](const Place &place) { m_window.open(place); }};
     ConnectionControl m_control;
     Comparisons m_comparisons;
     RejectionWatch m_rejections{m_client, m_catalog};

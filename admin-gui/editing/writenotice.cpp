@@ -15,7 +15,7 @@ void WriteNotice::post(const ClusterClient &client, BannerStack &banners, const 
 {
     delete banners.findChild<WriteNotice *>(banner.key); // It would bring back the previous banner.
     if (risk == WriteRisk::CutOff) {
-        banners.post(asWarning(banner, tr("The node that has stored the change is cut off from the majority.")));
+        banners.post(asCutOffWarning(banner));
         return;
     }
     if (risk == WriteRisk::DecidedAlone)
@@ -37,9 +37,16 @@ WriteNotice::WriteNotice(const ClusterClient &client, BannerStack &banners, cons
             return;
         client.disconnect(this);
         banners.remove(banner.key); // The warning does not replace a banner with a lifetime.
-        banners.post(asWarning(banner, tr("The node that has stored the change is cut off from the majority.")));
+        banners.post(asCutOffWarning(banner));
     };
     connect(&client, &ClusterClient::statusRead, this, check);
+}
+
+Banner WriteNotice::asCutOffWarning(const Banner &banner)
+{
+    Banner warning = asWarning(banner, banner.text.isEmpty() ? QString() : banner.text + u'.');
+    warning.text = tr("Saved only on a node that is cut off");
+    return warning;
 }
 
 Banner WriteNotice::asWarning(Banner banner, const QString &explanation)

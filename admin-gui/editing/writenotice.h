@@ -33,6 +33,7 @@ public:
 private:
     WriteNotice(const ClusterClient &client, BannerStack &banners, const Banner &banner);
 
+    [[nodiscard]] static Banner asCutOffWarning(const Banner &banner);
     [[nodiscard]] static Banner asWarning(Banner banner, const QString &explanation);
 };
 

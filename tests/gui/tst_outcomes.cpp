@@ -415,7 +415,7 @@ void OutcomesTest::warnsIfTheNodeIsCutOff()
     const ClusterStatus &status = f.client.status();
     QTRY_VERIFY(!status.hasSingleMember() && !status.mayBeOutdated());
     QVERIFY(f.open(planToWrite("/app/shop", shop("1"))).send());
-    const QString warning = u"The node that has stored the change is cut off"_s;
+    const QString warning = u"Saved only on a node that is cut off"_s;
     QVERIFY(!showsText(f.window, warning));
 
     partner.kill(); // The node cannot know whether this was before or after the write.

@@ -5,6 +5,7 @@
 #include "common/files/patches/patches.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
+#include "editing/form/patchbar.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
@@ -21,11 +22,8 @@
 #include "shell/banner/bannerstack.h"
 #include "signin.h"
 
-#include <QClipboard>
 #include <QComboBox>
-#include <QHelpEvent>
 #include <QMenu>
-#include <QToolTip>
 #include <QtTest>
 
 namespace tst_patches
@@ -103,7 +101,7 @@ private Q_SLOTS:
     void marksLinesAndMasksSecrets();
     void offersNothingWithoutPatchesAndLabels();
     void offersThePatchesIfNodesListNoInstances();
-    void anEditThatNoPatchCanHoldIsNotLostSilently();
+    void anEditThatNoPatchCanHoldStaysADraft();
     void aPatchIsADraftUntilItIsDiscarded();
     void aReviewShowsNoInternals();
     void wavesAreChosenFromLabels();
@@ -189,10 +187,10 @@ void PatchesTest::marksLinesAndMasksSecrets()
         "for": {"eu": {"password": "hunter2", "hosts": null}, "us": {"password": "hunter3"}}})"));
     QTRY_COMPARE(f.markedLines(), QList({2, 4, 5}));
     CodePane &pane = f.file().pane();
-    const QPoint place(100, pane.textHeight(0) * 3 / 2);
-    QHelpEvent help(QEvent::ToolTip, place, pane.viewport()->mapToGlobal(place));
-    QCoreApplication::sendEvent(pane.viewport(), &help);
-    QCOMPARE(QToolTip::text(), u"Overridden for eu, us"_s);
+    const PatchBar &bar = f.editor->views().configuration()->patchBar();
+    QCOMPARE(bar.overridesOf(1), QStringList({uR"(eu: "***")"_s, uR"(us: "***")"_s}));
+    QCOMPARE(bar.overridesOf(3), QStringList{u"eu: null"_s});
+    takePicture(f.window, u"patch-values"_s);
 
     QVERIFY(f.showFor(u"us"_s));
     QTRY_COMPARE(f.markedLines(), QList({2}));
@@ -223,7 +221,7 @@ void PatchesTest::offersThePatchesIfNodesListNoInstances()
     QCOMPARE(f.selector().count(), 2);
 }
 
-void PatchesTest::anEditThatNoPatchCanHoldIsNotLostSilently()
+void PatchesTest::anEditThatNoPatchCanHoldStaysADraft()
 {
     Fixture f;
     QVERIFY(f.begin(applicationWith("yaml", "a: 1\nb: 1\n", R"({"us":{"a":2}})")) && f.showFor(u"us"_s));
@@ -242,18 +240,23 @@ void PatchesTest::anEditThatNoPatchCanHoldIsNotLostSilently()
     QCOMPARE(f.file().text(), "a: 2\nb: 1\n"_ba);
     QVERIFY(!f.editor->isEdited() && f.bannerTexts().isEmpty());
 
-    f.file().replaceText(impossible);
-    QVERIFY(f.showFor(u"All instances"_s));
-    const QString notice = u"Your last edit for “us” in /app/shop was not kept"_s;
-    QVERIFY(f.waitForBanner(notice) && click(f.window, u"Copy the text"_s));
-    QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), impossible);
-    QVERIFY(!f.editor->isEdited());
+    const QByteArray invalid = "a: 3\nbanner: Sale: all prices in USD\nb: 7\n";
+    f.file().replaceText(invalid);
+    QVERIFY(f.showFor(u"All instances"_s)); // Before the editor has noticed the error
+    QCOMPARE(f.selector().currentText(), u"us"_s);
+    f.editor->views().replaceText(f.editor->document().replace(R"("name")", "\"area\": 1,\n  \"name\""));
+    f.editor->views().select({u"shop"_s, 1});
+    QCOMPARE(f.file().text(), invalid);
 
-    f.banners->clear();
-    QVERIFY(f.showFor(u"us"_s));
-    f.file().replaceText(impossible);
     f.editor->close();
-    QVERIFY(f.waitForBanner(notice) && !f.drafts.find(shop));
+    QCOMPARE(f.drafts.find(shop)->held.text, invalid);
+    f.editor->open(shop);
+    QTRY_COMPARE(f.file().text(), invalid);
+    QTRY_COMPARE(f.selector().currentText(), u"us"_s);
+    QVERIFY(f.editor->isEdited() && !f.editor->isValid() && f.bannerTexts().isEmpty());
+    f.file().replaceText("a: 3\nb: 7\n");
+    QVERIFY(f.editor->isValid() && f.drafts.find(shop)->held.label.isEmpty());
+    QVERIFY(f.editor->document().contains("area") && f.editor->document().contains(R"("b": 7)"));
 }
 
 void PatchesTest::aPatchIsADraftUntilItIsDiscarded()

@@ -7,8 +7,10 @@
 #include "consolefixture.h"
 #include "editing/form/configeditor.h"
 #include "editing/places.h"
+#include "editing/resource/mergedialog.h"
 #include "editor/diffview.h"
 #include "editor/jsoneditor.h"
+#include "editor/mergeview.h"
 #include "editor/pane/codepane.h"
 #include "filedrop.h"
 #include "keyedconsole.h"
@@ -24,6 +26,7 @@
 #include "pages/search/searchpage.h"
 #include "pagewindow.h"
 #include "planreview.h"
+#include "reservedport.h"
 #include "runninginstance.h"
 #include "runningprometheus.h"
 #include "shell/banner/bannerstack.h"
@@ -43,6 +46,9 @@
 #include <QTableView>
 #include <QTemporaryFile>
 #include <QTreeWidget>
+
+#include <array>
+#include <csignal>
 
 namespace tst_tasks
 {
@@ -137,6 +143,9 @@ private Q_SLOTS:
     void seeThatAllInstancesWereStopped();
     void findARefusedConfigurationByKeyboard();
     void changeAValueForOneSite();
+    void finishAnInvalidPatchLater();
+    void saveOnANodeThatIsCutOff_data();
+    void saveOnANodeThatIsCutOff();
     void copyAnApplicationToProduction();
     void rotateASecret();
     void seeWhoStillUsesAnOldPassword();
@@ -529,6 +538,93 @@ void TasksTest::changeAValueForOneSite()
     QCOMPARE(europe.file(), shared);
     QCOMPARE(RestClient(fixture.node(0).port()).get("/app/shop/config").body, shared);
     QCOMPARE(showFor.currentText(), u"us"_s);
+}
+
+void TasksTest::finishAnInvalidPatchLater()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/till", applicationBody("till")));
+    QVERIFY(fixture.put("/app/shop", R"({"name": "shop", "for": {"us": {"vat": 7}}, "config_file": {"nesoi_file": 1,
+        "format": "yaml", "encoding": "utf-8", "text": "vat: 19\n"}})"));
+    QVERIFY(fixture.connect());
+    MainWindow &window = fixture.console().window();
+    window.open({pageId::applications, u"/app/shop"_s});
+    JsonEditor &file = window.findChild<ConfigEditor *>()->json();
+    auto &showFor = *window.findChild<QComboBox *>(u"showFor"_s);
+    QTRY_COMPARE(showFor.count(), 2);
+    QTest::keyClicks(&showFor, u"us"_s);
+    file.pane().goTo(file.text().size());
+    QTest::keyClicks(&file.pane(), u"banner: Sale: all prices in USD"_s);
+
+    window.open({pageId::applications, u"/app/till"_s});
+    QTRY_VERIFY(!file.text().contains("banner"));
+    window.open({pageId::applications, u"/app/shop"_s});
+    QTRY_COMPARE(file.text(), "vat: 7\nbanner: Sale: all prices in USD"_ba);
+    QTRY_COMPARE(showFor.currentText(), u"us"_s);
+    fixture.picture(u"task-patch-invalid"_s);
+    file.pane().select({file.text().lastIndexOf(':'), 1});
+    QTest::keyClicks(&file.pane(), u","_s);
+    QVERIFY(click(window, u"save"_s) && PlanReview(window).send());
+    QVERIFY(RestClient(fixture.node(0).port()).get("/app/shop").body.contains(R"("Sale, all prices in USD")"));
+}
+
+void TasksTest::saveOnANodeThatIsCutOff_data()
+{
+    QTest::addColumn<bool>("isOverwritten");
+    QTest::newRow("it arrives later") << false;
+    QTest::newRow("it is overwritten") << true;
+}
+
+void TasksTest::saveOnANodeThatIsCutOff()
+{
+    QFETCH(bool, isOverwritten);
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(3) && fixture.put("/app/shop?copies=3", applicationBody("shop", R"({"a": 1, "z": 1})")));
+    QVERIFY(fixture.connect() && fixture.waitForMembers(3));
+    MainWindow &window = fixture.console().window();
+    window.open({pageId::applications, u"/app/shop"_s});
+    JsonEditor &file = window.findChild<ConfigEditor *>()->json();
+    QTRY_VERIFY(file.text().contains(R"("a": 1)"));
+    file.replaceText(file.text().replace(R"("a": 1)", R"("a": "mine")"));
+    QVERIFY(click(window, u"save"_s));
+    const PlanReview review(window);
+
+    // The two sides of the partition never run at the same time.
+    const std::array numbers{fixture.node(1).port(), fixture.node(2).port()};
+    fixture.node(1).kill();
+    fixture.node(2).kill();
+    const std::array ports{ReservedPort(numbers[0]), ReservedPort(numbers[1])};
+    QVERIFY(review.send());
+    QTRY_VERIFY(fixture.isBannerShown(u"Saved only on a node that is cut off"_s));
+    fixture.picture(u"task-saved-cut-off"_s);
+    fixture.node(0).suspend();
+    for (const int index : {1, 2})
+        QVERIFY(fixture.node(index).start(
+            clusterOptions({}, {u"--port"_s, QString::number(ports.at(size_t(index) - 1).number())})));
+    const QString warning = u"Your change of /app/shop"_s;
+    QTRY_VERIFY(fixture.isBannerShown(warning + u" was saved only"_s));
+    QVERIFY(file.text().contains("mine") && button(window, u"discard"_s));
+
+    RestClient other(fixture.node(1).port());
+    if (isOverwritten)
+        QCOMPARE(other.put("/app/shop", applicationBody("shop", R"({"a": 1, "z": "theirs"})")).status, 200);
+    fixture.node(0).signal(SIGCONT);
+    if (isOverwritten) {
+        QTRY_VERIFY(fixture.isBannerShown(warning + u" was overwritten"_s));
+        fixture.picture(u"task-overwritten"_s);
+        window.open({pageId::overview});
+        QVERIFY(click(window, u"Apply Again…"_s));
+        auto *merge = openDialog<MergeDialog>(window);
+        QVERIFY(merge);
+        merge->view().save();
+        QVERIFY(PlanReview(window).send());
+        QTRY_VERIFY(other.get("/app/shop").body.contains("mine"));
+        QVERIFY(other.get("/app/shop").body.contains("theirs"));
+    }
+    QTRY_VERIFY(!fixture.isBannerShown(warning));
+    QVERIFY(file.text().contains("mine") && !button(window, u"discard"_s));
+    const QDir drafts = QFileInfo(fixture.settings().fileName()).dir().filePath(u"drafts"_s);
+    QTRY_VERIFY(drafts.isEmpty());
 }
 
 void TasksTest::copyAnApplicationToProduction()

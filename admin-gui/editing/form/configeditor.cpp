@@ -84,9 +84,9 @@ ConfigEditor::ConfigEditor(JsonEditor &document)
     connect(m_json, &JsonEditor::checked, &m_patchTimer, qOverload<>(&QTimer::start));
     connect(&m_patchTimer, &QTimer::timeout, this, [this] {
         const bool isValid = m_isReadable && (!m_json->error() || m_json->problem());
-        m_patchBar->showDocument(isValid ? m_known : QByteArray(), m_patchEdit.losesLayout);
+        m_patchBar->showDocument(isValid ? m_known : QByteArray(), m_schema, m_patchEdit.losesLayout);
     });
-    connect(m_patchBar, &PatchBar::aboutToChoose, this, &ConfigEditor::dropHeldText);
+    connect(m_patchBar, &PatchBar::aboutToChoose, this, &ConfigEditor::flush);
     connect(m_patchBar, &PatchBar::chosen, this, &ConfigEditor::showChosenFile);
     keepTranslated(*this, [this] { retranslate(); });
 }
@@ -119,7 +119,9 @@ void ConfigEditor::flush()
     const QScopedValueRollback busy(m_isBusy, true);
     const QByteArray text = m_json->text();
     if (!m_patchBar->choice().isEmpty()) {
-        setPatchEdit(PatchEdit::of(m_origin, m_patchBar->choice().toStdString(), text));
+        const bool hasFile = m_isReadable && m_patchFailure.isEmpty();
+        setPatchEdit(hasFile ? PatchEdit::of(m_origin, m_patchBar->choice().toStdString(), text)
+                             : PatchEdit{.document = {}, .problem = m_notice->text()});
         m_known = holdsText() ? m_known : m_patchEdit.document;
     } else if (const std::optional<ConfigFormat> format = m_json->fileFormat()) {
         m_known = withFile(frame(), {*format, m_encoding, text.toStdString()});
@@ -157,7 +159,8 @@ void ConfigEditor::refresh()
 void ConfigEditor::readDocument(bool isOtherFile)
 {
     m_isPending = false;
-    dropHeldText();
+    if (!holdsText())
+        m_patchEdit = {};
     m_origin = m_known = m_document.text();
     m_patchFailure.clear();
     const bool isStoredVersion = !m_document.pane().isUndoAvailable() && !m_document.pane().isRedoAvailable();
@@ -173,6 +176,8 @@ void ConfigEditor::readDocument(bool isOtherFile)
     QByteArray text = file ? toByteArray(file->text) : config.value_or("");
     if (!m_patchBar->choice().isEmpty())
         text = patchedText();
+    if (holdsText())
+        return;
     m_json->setReadOnly(false);
     if (isStoredVersion || isOtherFile)
         m_json->setText({}); // The old text need not be checked in the new format.
@@ -208,10 +213,10 @@ void ConfigEditor::showChosenFile()
 
 void ConfigEditor::showSharedFile()
 {
-    if (m_patchBar->choice().isEmpty())
+    flush();
+    if (m_patchBar->choice().isEmpty() || holdsText())
         return;
-    dropHeldText();
-    m_patchBar->chooseAll();
+    m_patchBar->choose({});
     showChosenFile();
 }
 
@@ -220,16 +225,23 @@ void ConfigEditor::setPatchEdit(PatchEdit edit)
     const bool wasHolding = holdsText();
     m_patchEdit = std::move(edit);
     m_patchBar->setEnabled(!holdsText()); // Another choice would drop the text.
-    if (holdsText() != wasHolding)
+    if (holdsText() || wasHolding)
         Q_EMIT holdingChanged();
 }
 
-void ConfigEditor::dropHeldText()
+HeldText ConfigEditor::heldText() const
 {
+    return holdsText() ? HeldText{m_patchBar->choice(), m_json->text()} : HeldText();
+}
+
+void ConfigEditor::restoreHeldText(const HeldText &held)
+{
+    m_patchBar->choose(held.label);
+    showChosenFile();
+    m_json->setReadOnly(false);
+    m_json->replaceText(held.text);
     flush();
-    if (holdsText())
-        Q_EMIT heldTextDropped(m_patchBar->choice(), m_json->text());
-    setPatchEdit({});
+    refresh();
 }
 
 void ConfigEditor::discardHeldText()

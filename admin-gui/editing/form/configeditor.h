@@ -28,7 +28,8 @@ struct TextHit;
 /// flush(), also if it is invalid.
 ///
 /// It can also show the file that a label or an instance gets. Edits of a label's file become its patch. A text that no
-/// patch can express is *held*: it is invalid, and the document does not get it.
+/// patch can express is *held*: it is invalid, and the document does not get it. It stays in the editor until the user
+/// fixes or discards it.
 class ConfigEditor : public QWidget
 {
     Q_OBJECT
@@ -39,8 +40,10 @@ public:
     [[nodiscard]] JsonEditor &json() const { return *m_json; }
     [[nodiscard]] PatchBar &patchBar() const { return *m_patchBar; }
     [[nodiscard]] bool showsFolder() const { return m_showsFolder; } ///< As the JSON of its entries
-    void showSharedFile(); ///< Shows the file for all instances.
+    void showSharedFile(); ///< Shows the file for all instances, unless a text is held.
     [[nodiscard]] bool holdsText() const { return !m_patchEdit.problem.isEmpty(); }
+    [[nodiscard]] HeldText heldText() const;
+    void restoreHeldText(const HeldText &held);
     void discardHeldText(); ///< The user can undo this.
     /// Makes the text a file of this format. Nothing: the application gives up its file, and keeps the values.
     void setFormat(std::optional<ConfigFormat> format);
@@ -53,14 +56,12 @@ public:
 
 Q_SIGNALS:
     void typed(); ///< The document is out of date until flush().
-    void holdingChanged();
-    void heldTextDropped(const QString &label, const QByteArray &text); ///< Another text has replaced it.
+    void holdingChanged(); ///< Emitted when heldText() may have changed.
 
 private:
     void readDocument(bool isOtherFile = false);
     void showChosenFile();
     void setPatchEdit(PatchEdit edit);
-    void dropHeldText();
     [[nodiscard]] QByteArray patchedText();
     std::optional<QByteArray> takeConfig(const QByteArray &document);
     [[nodiscard]] QByteArray frame() const { return m_before + "null" + m_after; }

@@ -66,7 +66,6 @@ void DocumentEditor::addConfiguration()
     m_configuration = new ConfigEditor(*m_json);
     connect(m_configuration, &ConfigEditor::typed, this, &DocumentEditor::typed);
     connect(m_configuration, &ConfigEditor::holdingChanged, this, &DocumentEditor::holdingChanged);
-    connect(m_configuration, &ConfigEditor::heldTextDropped, this, &DocumentEditor::heldTextDropped);
     addFirstView(m_configuration);
 }
 

@@ -56,7 +56,6 @@ public:
 Q_SIGNALS:
     void typed(); ///< The user has changed the configuration. json() follows after a pause, or in text().
     void holdingChanged();
-    void heldTextDropped(const QString &label, const QByteArray &text);
     void showsSecretsChanged(bool showsSecrets);
 
 private:

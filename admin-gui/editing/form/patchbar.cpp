@@ -6,6 +6,7 @@
 #include "common/text/names.h"
 #include "common/values/memberindex.h"
 #include "editor/pane/codepane.h"
+#include "editor/text/masking.h"
 #include "resource/application.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
@@ -13,28 +14,46 @@
 #include "shell/look/label.h"
 
 #include <QComboBox>
-#include <QHelpEvent>
-#include <QToolTip>
+#include <QPainter>
 
 #include <algorithm>
-#include <set>
 
 namespace nesoi
 {
 
+using namespace Qt::StringLiterals;
+
 namespace
 {
 
-/// Collects the lines of all values that a patch sets or removes. They count from 0.
-void findOverriddenLines(std::set<int> &lines, const ConfigValue &value, const ConfigValue &patch)
+constexpr qsizetype maxShownValueSize = 200;
+
+/// Adds the lines of a value that a patch replaces as a whole. They get no text.
+void markReplacedLines(QMap<int, QString> &lines, const ConfigValue &value)
 {
-    const bool isReplaced = patch.type != ConfigValue::Type::Object || value.type != ConfigValue::Type::Object;
-    if (isReplaced && value.line > 0)
-        lines.insert(static_cast<int>(value.line) - 1);
+    if (const auto line = static_cast<int>(value.line) - 1; line >= 0 && !lines.contains(line))
+        lines.insert(line, {});
+    for (const ConfigValue &child : value.children)
+        markReplacedLines(lines, child);
+}
+
+/// Collects the lines of all values that a patch sets or removes, with the masked new value. Lines count from 0.
+void findOverriddenLines(QMap<int, QString> &lines, const ConfigValue &value, const ConfigValue &patch,
+                         const ConfigValue &masked)
+{
+    const auto line = static_cast<int>(value.line) - 1;
+    if (patch.type != ConfigValue::Type::Object || value.type != ConfigValue::Type::Object) {
+        if (line >= 0 && !lines.contains(line))
+            lines.insert(line, QString::fromStdString(printCompact(masked)));
+        return markReplacedLines(lines, value);
+    }
     const MemberIndex members(patch);
+    const MemberIndex maskedMembers(masked);
     for (const ConfigValue &child : value.children) {
-        if (isReplaced || members.find(child.key))
-            findOverriddenLines(lines, child, members.at(child.key));
+        if (members.find(child.key))
+            findOverriddenLines(lines, child, members.at(child.key),
+                                maskedMembers.find(child.key) ? maskedMembers.at(child.key)
+                                                              : ConfigValue::string("***"));
     }
 }
 
@@ -59,18 +78,15 @@ PatchBar::PatchBar(CodePane &pane, QWidget *parent)
         if (choice == m_choice)
             return;
         Q_EMIT aboutToChoose();
+        if (!isEnabled())
+            return showChoices();
         m_choice = choice;
         Q_EMIT chosen();
     });
-    filterEvents(*pane.viewport(), *this, {QEvent::ToolTip}, [this](QObject *, QEvent &event) {
-        const auto &help = static_cast<QHelpEvent &>(event); // NOLINT(*-static-cast-downcast): the type is known.
-        const long offset = m_pane.SendScintilla(QsciScintillaBase::SCI_POSITIONFROMPOINT,
-                                                 static_cast<unsigned long>(help.x()), static_cast<long>(help.y()));
-        if (const int line = m_pane.lineAt(offset); m_overrides.contains(line))
-            //: %1: labels of instances, or names of hosts.
-            QToolTip::showText(help.globalPos(), tr("Overridden for %1").arg(m_overrides[line].join(u", ")), &m_pane);
-        return false;
-    });
+    auto *overlay = new QWidget(pane.viewport()); // This version of Scintilla cannot show a text after a line.
+    overlay->setAttribute(Qt::WA_TransparentForMouseEvents);
+    onEvents(*pane.viewport(), {QEvent::Resize}, [overlay] { overlay->resize(overlay->parentWidget()->size()); });
+    onEvents(*overlay, {QEvent::Paint}, [this, overlay] { paintOverrides(*overlay); });
     keepTranslated(*this, [this] { showChoices(); });
 }
 
@@ -81,7 +97,7 @@ void PatchBar::setInstances(const Instances &instances)
     const PatchCombination before = chosenPatches();
     m_instances = instances;
     if (isInstanceChosen() && !instances.contains(m_choice))
-        chooseAll();
+        choose({});
     showChoices();
     if (chosenPatches() != before)
         Q_EMIT chosen();
@@ -92,7 +108,7 @@ PatchCombination PatchBar::chosenPatches() const
     return patchNames(m_instances.value_or(Instances()).value(m_choice), m_choice.section(u'/', -1).toStdString());
 }
 
-void PatchBar::showDocument(const QByteArray &document, bool losesLayout)
+void PatchBar::showDocument(const QByteArray &document, const QByteArray &schema, bool losesLayout)
 {
     const ConfigValue values = document.contains("\"for\"") ? parseJsonOrNull(asStd(document)) : ConfigValue();
     const ConfigValue patches = patchesOf(values);
@@ -107,26 +123,51 @@ void PatchBar::showDocument(const QByteArray &document, bool losesLayout)
     }
     m_hint->setVisible(!losesLayout);
     m_warning->setVisible(losesLayout);
-    markLines(patches);
+    const auto path = *ResourcePath::applications().member("any");
+    const QByteArray masked = patches.children.empty() ? QByteArray() : maskedDocument(path, document, schema);
+    markLines(patches, patchesOf(parseJsonOrNull(asStd(masked))));
     showChoices();
 }
 
-void PatchBar::markLines(const ConfigValue &patches)
+void PatchBar::markLines(const ConfigValue &patches, const ConfigValue &masked)
 {
     m_overrides.clear();
     auto values = parseConfig(m_pane.format(), patches.children.empty() ? "" : m_pane.bytes().toStdString());
     const PatchCombination names = chosenPatches();
     for (const ConfigValue &patch : patches.children) {
-        std::set<int> lines;
+        QMap<int, QString> lines;
         if (values && isName(patch.key) && (names.empty() || std::ranges::count(names, patch.key) > 0))
-            findOverriddenLines(lines, patchTarget(*values, m_pane.format()), patch);
-        for (const int line : lines)
-            m_overrides[line] << QString::fromStdString(patch.key);
+            findOverriddenLines(lines, patchTarget(*values, m_pane.format()), patch, masked.at(patch.key));
+        for (const auto &[line, value] : lines.asKeyValueRange()) {
+            QStringList &texts = m_overrides[line];
+            if (!value.isEmpty())
+                texts << QString::fromStdString(patch.key) + u": "_s + value.left(maxShownValueSize);
+        }
     }
     for (const CodePane::Marker marker : {CodePane::PatchLine, CodePane::PatchSign}) {
         m_pane.markerDeleteAll(marker);
         for (auto line = m_overrides.keyBegin(); line != m_overrides.keyEnd(); ++line)
             m_pane.markerAdd(*line, marker);
+    }
+}
+
+void PatchBar::paintOverrides(QWidget &overlay) const
+{
+    using Base = QsciScintillaBase;
+    QPainter painter(&overlay);
+    painter.setPen(m_pane.theme().muted);
+    const long first = m_pane.SendScintilla(Base::SCI_DOCLINEFROMVISIBLE, m_pane.firstVisibleLine());
+    for (auto line = m_overrides.lowerBound(static_cast<int>(first)); line != m_overrides.end(); ++line) {
+        const long end = m_pane.SendScintilla(Base::SCI_GETLINEENDPOSITION, line.key());
+        const auto x = static_cast<int>(m_pane.SendScintilla(Base::SCI_POINTXFROMPOSITION, 0UL, end));
+        const auto y = static_cast<int>(m_pane.SendScintilla(Base::SCI_POINTYFROMPOSITION, 0UL, end));
+        if (y > overlay.height())
+            break;
+        const QRect room(x + 24, y, overlay.width() - x - 28, m_pane.textHeight(line.key()));
+        if (x > m_pane.marginWidth(CodePane::NumberMargin)
+            && m_pane.SendScintilla(Base::SCI_GETLINEVISIBLE, line.key()))
+            painter.drawText(room, Qt::AlignVCenter,
+                             painter.fontMetrics().elidedText(line->join(u"    "), Qt::ElideRight, room.width()));
     }
 }
 

@@ -20,7 +20,8 @@ class CodePane;
 class Label;
 
 /// Lets the user choose whose file a pane shows: that of all instances, of a label or of one instance. It also marks
-/// the lines that patches override. It is hidden if there are neither patches nor labels.
+/// the lines that patches override, and shows their values beside them. It is hidden if there are neither patches nor
+/// labels.
 class PatchBar : public QWidget
 {
     Q_OBJECT
@@ -32,19 +33,22 @@ public:
 
     void setInstances(const Instances &instances); ///< The bar stays hidden until the first call.
     /// Follows the application whose file the pane shows. document: empty if it or the file is invalid.
-    void showDocument(const QByteArray &document, bool losesLayout);
-    void chooseAll() { m_choice.clear(); } ///< Emits no signal.
+    /// schema: tells which values of the patches are secret.
+    void showDocument(const QByteArray &document, const QByteArray &schema, bool losesLayout);
+    void choose(const QString &choice) { m_choice = choice; } ///< Emits no signal.
     [[nodiscard]] const QString &choice() const { return m_choice; } ///< A label or an instance. Empty: all.
     [[nodiscard]] bool isInstanceChosen() const { return m_choice.contains(u'/'); }
     [[nodiscard]] PatchCombination chosenPatches() const; ///< Returns the patchNames() of the choice.
+    [[nodiscard]] QStringList overridesOf(int line) const { return m_overrides.value(line); } ///< Such as "us: 7"
 
 Q_SIGNALS:
-    void aboutToChoose();
+    void aboutToChoose(); ///< A receiver can refuse the choice by disabling the bar.
     void chosen();
 
 private:
     void showChoices();
-    void markLines(const ConfigValue &patches);
+    void markLines(const ConfigValue &patches, const ConfigValue &masked);
+    void paintOverrides(QWidget &overlay) const;
 
     CodePane &m_pane;
     Label *m_title;
@@ -55,7 +59,7 @@ private:
     QString m_choice;
     QStringList m_patchNames;
     bool m_allowsPatches = false;
-    QMap<int, QStringList> m_overrides; ///< By line: the names of the patches that override it.
+    QMap<int, QStringList> m_overrides; ///< By line: the patches that override it.
 };
 
 } // namespace nesoi

@@ -12,6 +12,14 @@
 namespace nesoi
 {
 
+/// An edited file of a label that cannot become a patch yet, for example because it has a syntax error.
+struct HeldText {
+    QString label{}; ///< Empty: there is no such text.
+    QByteArray text{};
+
+    bool operator==(const HeldText &) const = default;
+};
+
 /// The result of an edit of the file that the instances with a label get.
 struct PatchEdit {
     QByteArray document; ///< Has the edit as the patch for the label. Null if there is a problem.

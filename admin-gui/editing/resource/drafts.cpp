@@ -3,6 +3,8 @@
 
 #include "editing/resource/drafts.h"
 
+#include <utility>
+
 namespace nesoi
 {
 
@@ -17,8 +19,10 @@ void Drafts::put(const ResourcePath &path, const Draft &draft)
 
 void Drafts::setReason(const ResourcePath &path, const QString &reason)
 {
-    if (const Draft *draft = find(path))
-        put(path, {draft->base, draft->text, reason, draft->leftOut});
+    if (!contains(path))
+        return;
+    m_drafts[path].reason = reason;
+    Q_EMIT contentChanged();
 }
 
 void Drafts::remove(const ResourcePath &path)
@@ -39,6 +43,32 @@ const Draft *Drafts::find(const ResourcePath &path) const
 {
     const auto found = m_drafts.find(path);
     return found == m_drafts.end() ? nullptr : &*found;
+}
+
+void Drafts::addUnconfirmed(const ResourcePath &path, Draft save)
+{
+    if (const Draft earlier = m_unconfirmed.value(path); earlier.savedEtag == save.base.etag && !earlier.text.isNull())
+        save.base = earlier.base;
+    m_unconfirmed.insert(path, save);
+    Q_EMIT contentChanged();
+    Q_EMIT unconfirmedAdded(path);
+}
+
+void Drafts::removeUnconfirmed(const ResourcePath &path)
+{
+    if (m_unconfirmed.remove(path) > 0)
+        Q_EMIT contentChanged();
+}
+
+void Drafts::requestReview(const ResourcePath &path)
+{
+    m_pathToReview = path;
+    Q_EMIT reviewRequested(path);
+}
+
+bool Drafts::takeReviewRequest(const ResourcePath &path)
+{
+    return std::exchange(m_pathToReview, {}) == path;
 }
 
 } // namespace nesoi

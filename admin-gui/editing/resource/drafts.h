@@ -3,11 +3,14 @@
 
 #pragma once
 
+#include "editing/form/patchedit.h"
 #include "editing/resource/snapshot.h"
 
 #include <QMap>
 #include <QObject>
 #include <QStringList>
+
+#include <optional>
 
 namespace nesoi
 {
@@ -18,11 +21,15 @@ struct Draft {
     QByteArray text; ///< Can be anything, even invalid JSON.
     QString reason{}; ///< What the user has typed in its review.
     QStringList leftOut{}; ///< ChangeSet::leftOut() of its last review.
+    HeldText held{}; ///< What the user has typed beyond `text`.
+    QByteArray savedEtag{}; ///< Of an unconfirmed save: the version that it has created. Empty for a rollout.
 
     bool operator==(const Draft &) const = default;
 };
 
 /// The unsaved texts of all resources. So a text is not lost while the user looks at another resource.
+///
+/// It also keeps the *unconfirmed* saves: a node has stored them, but that node may be cut off. See SaveWatch.
 class Drafts : public QObject
 {
     Q_OBJECT
@@ -40,12 +47,28 @@ public:
     [[nodiscard]] QList<ResourcePath> paths() const { return m_drafts.keys(); } ///< In ascending order.
     [[nodiscard]] bool isEmpty() const { return m_drafts.isEmpty(); }
 
+    /// An earlier unconfirmed save of the resource becomes a part of this one.
+    void addUnconfirmed(const ResourcePath &path, Draft save);
+    void removeUnconfirmed(const ResourcePath &path);
+    [[nodiscard]] const QMap<ResourcePath, Draft> &unconfirmed() const { return m_unconfirmed; }
+
+    /// Asks the editor to open the review of this draft as soon as it has read the resource.
+    void requestReview(const ResourcePath &path);
+    [[nodiscard]] bool takeReviewRequest(const ResourcePath &path);
+
 Q_SIGNALS:
     void changed(const nesoi::ResourcePath &path); ///< Emitted when a resource gets or loses its draft.
     void contentChanged(); ///< Emitted for each change of any draft.
+    void unconfirmedAdded(const nesoi::ResourcePath &path);
+    /// Emitted by SaveWatch before and after it changes the draft that an editor may be showing.
+    void aboutToReplace(const nesoi::ResourcePath &path);
+    void replaced(const nesoi::ResourcePath &path);
+    void reviewRequested(const nesoi::ResourcePath &path);
 
 private:
     QMap<ResourcePath, Draft> m_drafts;
+    QMap<ResourcePath, Draft> m_unconfirmed;
+    std::optional<ResourcePath> m_pathToReview;
 };
 
 } // namespace nesoi

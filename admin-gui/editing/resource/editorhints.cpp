@@ -71,7 +71,7 @@ Banner EditorHints::goneBanner() const
                              "refuse configurations that violate it.")};
     return {.severity = Banner::Severity::Warning,
             .text = tr("This resource was deleted elsewhere"),
-            .reason = tr("What you see here is all that is left of it."),
+            .reason = tr("You can create it again with the text that you see here."),
             .actions = {{tr("Create again…"), [this] { m_session.save(); }, false}}};
 }
 

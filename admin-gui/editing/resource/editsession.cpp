@@ -19,8 +19,6 @@
 #include "shell/banner/bannerstack.h"
 #include "shell/look/dialog.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QJsonDocument>
 #include <QJsonValue>
 #include <QPushButton>
@@ -86,24 +84,39 @@ EditSession::EditSession(PageContext &context, DocumentEditor &document, Propose
             textEdited(); // The first key counts at once, so that no new version replaces it.
     });
     connect(&document, &DocumentEditor::holdingChanged, this, &EditSession::textEdited);
-    connect(&document, &DocumentEditor::heldTextDropped, this, &EditSession::offerDroppedText);
     connect(&context.client, &ClusterClient::rightsChanged, this, &EditSession::update);
+    followDrafts();
     document.json().setCheck([this](const QByteArray &text) { return check(text, m_state.base); });
     update();
+}
+
+void EditSession::followDrafts()
+{
+    const auto whenShown = [this](auto signal, const std::function<void()> &react) {
+        connect(&m_context.drafts, signal, this, [this, react](const ResourcePath &path) {
+            if (m_state.path == path && m_state.base)
+                react();
+        });
+    };
+    whenShown(&Drafts::aboutToReplace, [this] { static_cast<void>(m_document.text()); });
+    whenShown(&Drafts::replaced, [this] { showReplacedDraft(); });
+    whenShown(&Drafts::reviewRequested, [this] { m_watch->readNow(); });
 }
 
 void EditSession::open(const std::optional<ResourcePath> &path)
 {
     Q_EMIT closing();
     static_cast<void>(m_document.text()); // Puts the last keys into the draft.
-    if (ConfigEditor *configuration = m_document.configuration())
+    m_state = {.path = path};
+    if (ConfigEditor *configuration = m_document.configuration()) {
+        configuration->discardHeldText(); // The draft has it.
         configuration->showSharedFile();
+    }
     m_partner = {};
     m_authoredText.clear();
     m_authorRequest.cancel();
     m_document.setShowsSecrets(false);
     m_afterSchema = path && path->kind() == ResourceKind::Application ? [] {} : std::function<void()>();
-    m_state = {.path = path};
     m_watch->follow(path);
     if (path && path->kind() == ResourceKind::Application)
         m_partnerWatch->follow(path->part(ResourceKind::Schema));
@@ -169,6 +182,8 @@ void EditSession::processVersion(const ResourceSnapshot &theirs)
         m_state.failure.reset(); // Nothing is left to send. The write may have happened without a response.
     update();
     Q_EMIT read(theirs);
+    if (m_context.drafts.takeReviewRequest(*m_state.path))
+        save();
 }
 
 void EditSession::resourceGone()
@@ -212,7 +227,23 @@ void EditSession::restoreDraft()
         const Draft draft = *kept;
         showVersion(draft.base);
         setBase(draft.base, draft.text);
+        if (ConfigEditor *configuration = m_document.configuration(); configuration && !draft.held.label.isEmpty()) {
+            m_state.reason = draft.reason;
+            configuration->restoreHeldText(draft.held);
+        }
     }
+}
+
+void EditSession::showReplacedDraft()
+{
+    if (const Draft *kept = m_context.drafts.find(*m_state.path)) {
+        const Draft draft = *kept;
+        setBase(draft.base, draft.text);
+        update();
+    } else {
+        discard();
+    }
+    m_watch->readNow();
 }
 
 /// Makes this version the one that is edited, and changes the text in a way that the user can undo.
@@ -254,22 +285,11 @@ void EditSession::updateDraft()
     m_state.isEdited = text != m_state.base->text || m_document.holdsText();
     if (const Draft *draft = m_context.drafts.find(*m_state.path))
         m_state.reason = draft->reason;
+    const HeldText held = m_document.holdsText() ? m_document.configuration()->heldText() : HeldText();
     if (m_state.isEdited)
-        m_context.drafts.put(*m_state.path, {*m_state.base, text, m_state.reason, leftOut()});
+        m_context.drafts.put(*m_state.path, {*m_state.base, text, m_state.reason, leftOut(), held});
     else
         m_context.drafts.remove(*m_state.path);
-}
-
-void EditSession::offerDroppedText(const QString &label, const QByteArray &text)
-{
-    //: %1: a label of instances. %2: path of an application.
-    const QString title = tr("Your last edit for “%1” in %2 was not kept");
-    const auto copy = [text] { QGuiApplication::clipboard()->setText(QString::fromUtf8(text)); };
-    m_context.banners.post(
-        {.severity = Banner::Severity::Warning,
-         .text = title.arg(label, QString::fromLatin1(m_state.path->text())),
-         .reason = tr("It could not become a patch. Check the draft for what you typed before the error."),
-         .actions = {{tr("Copy the text"), copy}}});
 }
 
 QStringList EditSession::leftOut() const
@@ -372,7 +392,8 @@ void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
 {
     using Kind = SendOutcome::Kind;
     if (const Draft *draft = m_context.drafts.find(item.path); draft && item.changes)
-        m_context.drafts.put(item.path, {draft->base, draft->text, draft->reason, item.changes->leftOut()});
+        m_context.drafts.put(item.path,
+                             {draft->base, draft->text, draft->reason, item.changes->leftOut(), draft->held});
     if (!item.outcome) {
         m_state.isSaving = false;
         update();
@@ -380,6 +401,10 @@ void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
         return;
     }
     const SendOutcome &outcome = *item.outcome;
+    if (outcome.kind == Kind::Written) {
+        const QByteArray etag = item.isRollout ? QByteArray() : outcome.now.etag;
+        m_context.drafts.addUnconfirmed(item.path, {.base = item.before, .text = item.text, .savedEtag = etag});
+    }
     // Changes that the user has left out stay in the editor.
     const bool isAllSent = outcome.kind == Kind::Written && item.text == item.planned;
     if (m_state.path != item.path || !m_state.base) {

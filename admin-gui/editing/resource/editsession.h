@@ -25,7 +25,7 @@ struct PlanItem;
 /// user merges both versions.
 ///
 /// Invariant: an edited text is in Drafts until it is sent or discarded. So nothing is lost if another resource is
-/// shown. The exception is a text that a ConfigEditor holds. A banner offers it if it has to go.
+/// shown. After that, Drafts keeps it as an unconfirmed save.
 class EditSession : public QObject
 {
     Q_OBJECT
@@ -90,7 +90,8 @@ private:
     void setBase(const ResourceSnapshot &base, const QByteArray &text);
     void textEdited();
     void updateDraft();
-    void offerDroppedText(const QString &label, const QByteArray &text);
+    void followDrafts();
+    void showReplacedDraft();
     [[nodiscard]] QStringList leftOut() const; ///< Returns Draft::leftOut.
     [[nodiscard]] bool lacksOnlyLeftOut(const ResourceSnapshot &version) const;
     void update();
