@@ -26,6 +26,15 @@ QString MemberTexts::state(MemberStatus::State state, int members)
     case MemberStatus::State::Left:
         //: State of a member of the cluster: it has shut down and left the cluster
         return tr("left", nullptr, members);
+    case MemberStatus::State::InMinority:
+        //: State of a member of the cluster: it reaches no majority of the members
+        return tr("in a minority");
+    case MemberStatus::State::CutOff:
+        //: State of a member of the cluster: it responds to the console, but reaches no majority of the members
+        return tr("running, but cut off");
+    case MemberStatus::State::OutOfReach:
+        //: State of a member of the cluster: it responds to the console, but not to the connected node
+        return tr("running, but out of reach");
     }
     return {};
 }

@@ -178,8 +178,8 @@ QString ClusterMap::summary() const
         return std::ranges::count(m_cluster->members, state, &MemberStatus::state);
     };
     QStringList states;
-    using State = MemberStatus::State;
-    for (const State state : {State::Alive, State::Suspect, State::Dead, State::Left}) {
+    using enum MemberStatus::State;
+    for (const auto state : {Alive, InMinority, Suspect, CutOff, OutOfReach, Dead, Left}) {
         if (const auto members = count(state); members > 0)
             states << QLocale().toString(members) + u' ' + MemberTexts::state(state, static_cast<int>(members));
     }

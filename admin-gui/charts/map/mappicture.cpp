@@ -130,13 +130,16 @@ private:
         island.id = member.id;
         island.leader = member.id == m_cluster.leader;
         island.entry = member.id == m_cluster.self;
-        island.land = !member.isLive() || m_frame.stale ? theme.neutral : theme.phi(member.phi);
+        island.land = !member.isLive() || m_cluster.isCutOff || m_frame.stale ? theme.neutral : theme.phi(member.phi);
         island.coast = mixed(island.land, theme.text, 0.45);
         island.statusColor = theme.mutedText;
         switch (member.state) {
         case MemberStatus::State::Alive:
             break;
         case MemberStatus::State::Suspect:
+        case MemberStatus::State::InMinority:
+        case MemberStatus::State::CutOff:
+        case MemberStatus::State::OutOfReach:
             island.coastLine = IslandPicture::Coast::Dashed;
             island.coast = theme.warning;
             island.statusColor = theme.warning;
@@ -170,7 +173,7 @@ private:
         if (member.state != MemberStatus::State::Alive)
             status << MemberTexts::state(member.state);
         status << MemberTexts::roles(member, m_cluster);
-        if (withLag && m_cluster.mayLag(member))
+        if (withLag && member.state == MemberStatus::State::Alive && m_cluster.mayLag(member))
             status << MemberTexts::freshness(member, m_cluster.comparisonOf(member), m_frame.locale);
         return status.join(u" · "_s);
     }
@@ -275,9 +278,9 @@ private:
 
     [[nodiscard]] int importanceOf(const MemberStatus &member, const IslandPicture &island) const
     {
-        return (member.id == m_frame.current ? 16 : 0) + (member.state == MemberStatus::State::Dead ? 8 : 0)
-            + (member.state == MemberStatus::State::Suspect ? 8 : 0) + (island.leader || island.entry ? 4 : 0)
-            + (m_cluster.mayLag(member) ? 2 : 0);
+        return (member.id == m_frame.current ? 16 : 0)
+            + (member.isAlive() || member.state == MemberStatus::State::Left ? 0 : 8)
+            + (island.leader || island.entry ? 4 : 0) + (m_cluster.mayLag(member) ? 2 : 0);
     }
 
     const ClusterStatus &m_cluster;

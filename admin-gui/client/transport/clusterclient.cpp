@@ -26,7 +26,8 @@ namespace
 
 constexpr auto firstBackoff = 250ms;
 constexpr auto reopenDelay = 100ms; ///< Delay before an event stream is opened again.
-constexpr size_t maxProbes = 8; ///< Maximum number of requests in flight during a search.
+constexpr auto strangerPause = 10min; ///< Between requests to a dead member whose address another node has taken.
+constexpr size_t maxProbes = 8; ///< Maximum number of requests in flight during a search, and to dead members.
 constexpr qsizetype maxStatusBytes = 8 << 20;
 constexpr int maxIndexDepth = 8; ///< Of the JSON that GET / returns.
 
@@ -180,7 +181,7 @@ QList<NodeAddress> ClusterClient::knownNodes() const
     const auto addMembers = [&](bool alive) {
         for (const MemberStatus &member : m_status.members) {
             const auto address = addressOf(member);
-            if (address && (member.state == MemberStatus::State::Alive) == alive)
+            if (address && member.isAlive() == alive)
                 addOnce(nodes, *address);
         }
     };
@@ -438,12 +439,55 @@ void ClusterClient::setStatus(ClusterStatus status)
             m_members.ids << QString::fromLatin1(member.id);
         }
     }
+    askDeadMembers();
     m_lastContact = QDateTime::currentDateTimeUtc();
     if (!m_status.mayBeOutdated() || m_chosenNode != m_state.node)
         m_chosenNode.reset();
     if (m_status.mayBeOutdated() && !m_chosenNode)
         searchForBetterNode(outdatedText(m_state.node, m_status));
     Q_EMIT statusRead(m_status);
+}
+
+/// Gives the dead members in a new status the state that they have last reported, and asks those that are due.
+void ClusterClient::askDeadMembers()
+{
+    auto before = std::exchange(m_deadMembers, {});
+    auto inFlight = std::ranges::count_if(before, [](const auto &one) { return one.second.request.isActive(); });
+    // The pause grows with the number of dead members, so that each of them gets its turn.
+    const auto pause
+        = searchTimeout + 500ms * std::ranges::count(m_status.members, MemberStatus::State::Dead, &MemberStatus::state);
+    for (MemberStatus &member : m_status.members) {
+        const auto node = member.state == MemberStatus::State::Dead ? addressOf(member) : std::nullopt;
+        if (!node)
+            continue;
+        DeadMember &dead = m_deadMembers[member.id] = std::move(before[member.id]);
+        member.state = dead.state;
+        if (!dead.pause.hasExpired() || std::cmp_greater_equal(inFlight, maxProbes))
+            continue;
+        ++inFlight;
+        dead.pause.setRemainingTime(pause);
+        dead.request
+            = m_http.send(*node, {.path = "/cluster"}, this,
+                          [this, id = member.id](const ApiResponse &response) { processMemberResponse(id, response); },
+                          {.timeout = searchTimeout, .maxResponseBytes = maxStatusBytes});
+    }
+}
+
+void ClusterClient::processMemberResponse(const QByteArray &id, const ApiResponse &response)
+{
+    using enum MemberStatus::State;
+    const auto status = response.ok() ? parseClusterStatus(response.body) : std::nullopt;
+    DeadMember &dead = m_deadMembers[id];
+    dead.state = Dead;
+    if (status && status->self == id && status->cluster == m_status.cluster)
+        dead.state = status->isCutOff ? CutOff : OutOfReach;
+    else if (status || response.status == 401)
+        dead.pause.setRemainingTime(strangerPause);
+    const auto member = std::ranges::find(m_status.members, id, &MemberStatus::id);
+    if (member != m_status.members.end() && member->state != dead.state) {
+        member->state = dead.state;
+        Q_EMIT statusRead(m_status);
+    }
 }
 
 void ClusterClient::loseEntryNode(const QString &reason)
@@ -466,6 +510,7 @@ void ClusterClient::leaveEntryNode()
     m_nextProbe.stop();
     m_nextSearch.stop();
     m_poll.cancel();
+    m_deadMembers.clear();
     m_ownTokenRequest.cancel();
     m_probes.clear();
     m_candidates.clear();

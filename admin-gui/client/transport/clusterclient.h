@@ -20,6 +20,7 @@
 
 #include <chrono>
 #include <deque>
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -74,6 +75,8 @@ enum class Readable : quint8 { Nothing, Some, All };
 /// A node that is cut off becomes the entry node only if the search finds no other. While the entry node is cut off or
 /// lacks the data of the cluster, the client uses it and searches for a better one. It also searches if a response is
 /// not from a node.
+///
+/// The client asks the members that the entry node lists as dead, because they may only be beyond a partition.
 ///
 /// Threads: one, with Qt's event loop, which it never blocks.
 class ClusterClient : public QObject
@@ -148,7 +151,7 @@ public:
 
 Q_SIGNALS:
     void stateChanged(const nesoi::ConnectionState &state);
-    void statusRead(const nesoi::ClusterStatus &status); ///< Emitted once a second while online.
+    void statusRead(const nesoi::ClusterStatus &status); ///< Emitted at least once a second while online.
     void signInRequested();
     void tokenRefused(); ///< A search has failed, and a node needs a token or does not know this one.
     void certificateRefused(const QSslCertificate &certificate, const QString &reason); ///< NodeNetwork
@@ -167,6 +170,13 @@ private:
         RequestHandle request;
     };
 
+    /// The console's own contact with a member that the entry node lists as dead.
+    struct DeadMember {
+        MemberStatus::State state = MemberStatus::State::Dead;
+        QDeadlineTimer pause; ///< Until it expires, the member gets no request.
+        RequestHandle request;
+    };
+
     void setGivenNodes(const QList<NodeAddress> &addresses);
     void followCredentials(const Credentials &credentials);
     void setState(ConnectionState state);
@@ -182,6 +192,8 @@ private:
     void poll();
     void processPollResponse(const ApiResponse &response);
     void setStatus(ClusterStatus status);
+    void askDeadMembers();
+    void processMemberResponse(const QByteArray &id, const ApiResponse &response);
     void loseEntryNode(const QString &reason);
     void leaveEntryNode();
     void followEvents();
@@ -222,6 +234,7 @@ private:
     std::chrono::milliseconds m_backoff{};
     QTimer m_nextPoll;
     RequestHandle m_poll;
+    std::map<QByteArray, DeadMember> m_deadMembers; ///< By id.
 
     /// The event after which the stream of the entry node continues. Empty: it begins with new events.
     QByteArray m_lastEventId;

@@ -63,14 +63,18 @@ std::optional<ClusterStatus> parseClusterStatus(const QByteArray &json)
     if (self.isEmpty() || !object.value("members"_L1).isArray())
         return std::nullopt;
     ClusterStatus status{object.value("cluster"_L1).toString(), self, object.value("leader"_L1).toString().toLatin1()};
+    status.isCutOff = object.value("cut_off"_L1).toBool();
+    if (status.isCutOff)
+        status.leader.clear(); // The majority may have another one.
     const QJsonArray members = object.value("members"_L1).toArray();
     for (const auto &value : members) {
         MemberStatus member = parseMember(value.toObject());
+        if (status.isCutOff && member.isAlive())
+            member.state = MemberStatus::State::InMinority;
         if (!member.id.isEmpty())
             status.members.append(std::move(member));
     }
     status.isOpen = object.value("open"_L1).toBool();
-    status.isCutOff = object.value("cut_off"_L1).toBool();
     status.isStale = object.value("stale"_L1).toBool();
     if (object.contains("voters"_L1))
         status.voters = parseMemberIds(object.value("voters"_L1));

@@ -15,7 +15,15 @@ namespace nesoi
 
 /// A member, as the entry node sees it (GET /cluster, docs/reference/rest-api.md).
 struct MemberStatus {
-    enum class State : quint8 { Alive, Suspect, Dead, Left };
+    enum class State : quint8 {
+        Alive,
+        Suspect,
+        Dead,
+        Left,
+        InMinority, ///< It is alive, but on the side of an entry node that is cut off.
+        CutOff, ///< It is dead for the entry node, but responds to the console, and sees no majority.
+        OutOfReach, ///< The same, but it sees a majority.
+    };
 
     QByteArray id; ///< 16 hexadecimal digits.
     QString address; ///< "10.2.2.2:6553", "[::1]:6553"
@@ -30,8 +38,10 @@ struct MemberStatus {
     QString version{};
     int level = 0; ///< Which features it understands. 3: those of release 0.4.0.
 
-    /// Returns whether it takes part in the cluster, as far as is known: it is alive or suspect.
-    [[nodiscard]] bool isLive() const { return state == State::Alive || state == State::Suspect; }
+    [[nodiscard]] bool isAlive() const { return state == State::Alive || state == State::InMinority; }
+    /// Returns whether it takes part in the cluster, as far as the entry node knows: it is alive or suspect.
+    [[nodiscard]] bool isLive() const { return isAlive() || state == State::Suspect; }
+    [[nodiscard]] bool isBeyondPartition() const { return state == State::CutOff || state == State::OutOfReach; }
     bool operator==(const MemberStatus &) const = default;
 };
 
@@ -49,7 +59,7 @@ struct ClusterStatus {
 
     QString cluster; ///< Name of the cluster.
     QByteArray self; ///< Id of the node that sent this status.
-    QByteArray leader; ///< Id of the leader. Empty: there is none at present.
+    QByteArray leader; ///< Id of the leader. Empty: there is none at present, or the node is cut off.
     QList<MemberStatus> members{}; ///< Ordered by id.
     bool isOpen = false; ///< The node has no cluster key, so everybody may read and change everything.
     bool isCutOff = false; ///< The node sees no majority of the members, or has never met its seeds.
@@ -72,6 +82,8 @@ struct ClusterStatus {
 
     [[nodiscard]] Comparison comparisonOf(const MemberStatus &member) const
     {
+        if (member.isBeyondPartition() || (member.isLive() && isCutOff) || (member.id == self && isStale))
+            return Comparison::Unknown;
         if (!member.isLive() || hasSingleMember())
             return Comparison::NotNeeded;
         if (!member.comparedAgoS)

@@ -48,7 +48,7 @@ void MetricsReader::requestMetrics()
     for (const MemberStatus &member : m_client.status().members) {
         const auto node = m_client.addressOf(member);
         const bool isMeasured = m_inFlight < maxMembers || member.id == m_preferred;
-        if (member.state != MemberStatus::State::Alive || !node || !isMeasured) {
+        if (!member.isAlive() || !node || !isMeasured) {
             m_members.erase(member.id);
             continue;
         }

@@ -56,8 +56,14 @@ protected:
         QStyledItemDelegate::initStyleOption(option, index);
         const Theme theme = Theme::current();
         // In the order of MemberStatus::State.
-        const std::array looks{std::pair(u"good"_s, theme.good), std::pair(u"warning"_s, theme.warning),
-                               std::pair(u"error"_s, theme.bad), std::pair(u"idle"_s, theme.mutedText)};
+        const std::pair warning(u"warning"_s, theme.warning);
+        const std::array looks{std::pair(u"good"_s, theme.good),
+                               warning,
+                               std::pair(u"error"_s, theme.bad),
+                               std::pair(u"idle"_s, theme.mutedText),
+                               warning,
+                               warning,
+                               warning};
         const auto &[name, colour] = looks.at(index.data(TableModel::StateRole).toUInt());
         option->icon = symbol(name, colour);
         option->features |= QStyleOptionViewItem::HasDecoration;
@@ -230,7 +236,10 @@ void MembersPage::showProblems()
         !failure.isEmpty() && m_context.client.readable("/metrics") == Readable::All)
         lines << failure;
     const MemberStatus *const member = selectedMember();
-    const bool isDead = member != nullptr && member->state == MemberStatus::State::Dead;
+    const ClusterStatus &cluster = m_context.client.status();
+    // If the majority is running elsewhere, a removal could create a second one.
+    const bool isDead = member != nullptr && member->state == MemberStatus::State::Dead
+        && !(cluster.isCutOff && std::ranges::any_of(cluster.members, &MemberStatus::isBeyondPartition));
     const QString obstacle = RemoveNodeDialog::obstacle(m_context.client);
     if (isDead && !obstacle.isEmpty())
         lines << obstacle;
