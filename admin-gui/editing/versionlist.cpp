@@ -211,9 +211,8 @@ QStringList VersionList::caveats() const
     const auto gaps = std::ranges::count_if(all, &ShownVersion::followsGap);
     if (gaps > 0)
         caveats << tr("The history has %Ln gap(s): some versions are not kept.", nullptr, static_cast<int>(gaps));
-    const auto isSilent = [](const MemberStatus &member) {
-        return member.state == MemberStatus::State::Suspect || member.state == MemberStatus::State::Dead;
-    };
+    const auto isSilent
+        = [](const MemberStatus &member) { return !member.isAlive() && member.state != MemberStatus::State::Left; };
     if (const auto silent = std::ranges::count_if(m_client.status().members, isSilent))
         caveats << tr("%Ln node(s) cannot be reached, and may have more changes.", nullptr, static_cast<int>(silent));
     else if (gaps == 0 && !m_incompletePages.isEmpty())
