@@ -74,7 +74,8 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
         return {statusTextLine(entry.summary), statusTextLine(entry.nextStep)};
     Description description = entry.isRejection
         ? Description{tr("Your proposal was rejected."), tr("Edit the change, and propose it again."), tr("rejected")}
-        : describeSituation(*entry.situation, entry.details, describeType(*entry.type, entry.details));
+        : withOwnDetails(entry,
+                         describeSituation(*entry.situation, entry.details, describeType(*entry.type, entry.details)));
     QString &summary = description.summary;
     if (const RolloutHost failure = parseHostFailure(entry.details); !failure.cause.name().empty()) {
         const QString host = QString::fromStdString(failure.blamedPath()).section(u'/', 2);
@@ -401,6 +402,28 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
         return {tr("The node uses more than 60 % of its memory."), usual.nextStep};
     }
     return {};
+}
+
+/// Adds what the console has found out by itself (OwnDetails).
+StatusTexts::Description StatusTexts::withOwnDetails(const AttentionEntry &entry, const Description &usual)
+{
+    if (entry.type == StatusType::NodeDead && entry.details.contains(u"cut_off")) {
+        return {entry.details[u"cut_off"].toBool()
+                    ? tr("The node is running, but cut off.")
+                    : tr("The node is running and sees a majority, but the connected node cannot reach it."),
+                tr("Check the network and the firewalls between the nodes.")};
+    }
+    const QStringList sites = entry.details[u"lost_sites"].toVariant().toStringList();
+    if (sites.isEmpty() || !entry.isOneOf({StatusType::HostsExpired, StatusType::InstancesUnhealthy}))
+        return usual;
+    //: %1: names of sites, such as data centres.
+    const QString lost
+        = sites.size() == 1 ? tr("Site %1 has no live instance.") : tr("These sites have no live instance: %1.");
+    return {lost.arg(sites.join(u", "_s)) + u' ' + usual.summary,
+            entry.type == StatusType::HostsExpired ? tr("Check the machines there, and their connection to the nodes.")
+                                                   : usual.nextStep,
+            //: State of a service that has no live instance in a site, such as a data centre.
+            tr("site lost")};
 }
 
 /// Returns a space and a sentence that says what Nesoi has done to the instances, or nothing.

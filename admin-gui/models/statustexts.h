@@ -37,6 +37,7 @@ private:
     [[nodiscard]] static Description describeType(StatusType type, const QJsonObject &object);
     [[nodiscard]] static Description describeSituation(StatusSituation situation, const QJsonObject &object,
                                                        const Description &usual);
+    [[nodiscard]] static Description withOwnDetails(const AttentionEntry &entry, const Description &usual);
     [[nodiscard]] static QString actionText(const QJsonObject &object);
     [[nodiscard]] static QString gapText(const AttentionReport::Gap &gap);
 };

@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-AttentionEntry parseAttentionEntry(const QJsonObject &object)
+AttentionEntry parseAttentionEntry(const QJsonObject &object, const OwnDetails &own)
 {
     AttentionEntry entry{.type = parseStatusType(object["type"_L1].toString().toStdString()),
                          .situation = situationOfEntry(object),
@@ -32,8 +32,11 @@ AttentionEntry parseAttentionEntry(const QJsonObject &object)
                          .details = object["details"_L1].toObject()};
     if (const QString severity = object["severity"_L1].toString(); severity == "critical"_L1)
         entry.severity = AttentionEntry::Severity::Critical;
-    else if (severity == "info"_L1)
+    else if (severity == "info"_L1 && entry.type != StatusType::ChangeOverwritten) // Somebody has lost an edit.
         entry.severity = AttentionEntry::Severity::Info;
+    const QJsonObject further = own.value(entry.path);
+    for (auto detail = further.begin(); detail != further.end(); ++detail)
+        entry.details.insert(detail.key(), *detail);
     return entry;
 }
 
@@ -147,7 +150,7 @@ bool AttentionReport::coversResources() const
     return phase == Phase::Read && std::ranges::all_of(gaps, isAboutOthers);
 }
 
-std::optional<AttentionReport> parseAttentionReport(const QByteArray &json)
+std::optional<AttentionReport> parseAttentionReport(const QByteArray &json, const OwnDetails &own)
 {
     const QJsonObject object = QJsonDocument::fromJson(json).object();
     std::optional<AttentionReport> report = beginReport(object, u"entries");
@@ -155,7 +158,11 @@ std::optional<AttentionReport> parseAttentionReport(const QByteArray &json)
         return report;
     const QJsonArray entries = object["entries"_L1].toArray();
     for (const auto &value : entries)
-        report->entries << parseAttentionEntry(value.toObject());
+        report->entries << parseAttentionEntry(value.toObject(), own);
+    report->entries.removeIf([](const AttentionEntry &entry) {
+        return entry.type == StatusType::VoterAbsent && entry.details.contains(u"cut_off");
+    });
+    std::ranges::stable_sort(report->entries, {}, &AttentionEntry::severity);
     markMinority(*report);
     indexEntries(*report, object["used_in"_L1].toObject());
     report->knowsUses = object.contains("used_in"_L1);

@@ -6,6 +6,7 @@
 #include "client/catalog/instancerow.h"
 #include "common/api/status/statustype.h"
 
+#include <QHash>
 #include <QJsonObject>
 #include <QList>
 #include <QMap>
@@ -102,8 +103,12 @@ struct AttentionReport {
     }
 };
 
+/// What the console has found out by itself, as further details for the entries of each path: `cut_off` for a dead node
+/// that responds, `is_entry` for the entry node, and `lost_sites` for a service.
+using OwnDetails = QHash<QByteArray, QJsonObject>;
+
 /// Parses the response to GET /status. Returns nothing if it is invalid.
-[[nodiscard]] std::optional<AttentionReport> parseAttentionReport(const QByteArray &json);
+[[nodiscard]] std::optional<AttentionReport> parseAttentionReport(const QByteArray &json, const OwnDetails &own = {});
 /// Does the same for GET /instances. application: its path.
 [[nodiscard]] std::optional<AttentionReport> parseInstanceReport(const QByteArray &json, const QByteArray &application);
 

@@ -3,9 +3,13 @@
 
 #include "client/catalog/statuswatch.h"
 
+#include "client/catalog/policywatch.h"
 #include "client/jobs/background.h"
 #include "client/transport/clusterclient.h"
+#include "common/api/rollouts/rolloutwaves.h"
 #include "common/api/status/statusproblems.h"
+
+#include <QJsonArray>
 
 #include <algorithm>
 #include <chrono>
@@ -17,6 +21,8 @@ namespace nesoi
 
 namespace
 {
+
+constexpr size_t maxFollowedServices = 16; ///< Each needs a connection. The entries of further ones name no site.
 
 /// Returns what findStatusProblems() needs of an entry.
 ConfigValue valueOfEntry(const AttentionEntry &entry)
@@ -32,6 +38,38 @@ ConfigValue valueOfEntry(const AttentionEntry &entry)
     value.set("path", ConfigValue::string(entry.path.toStdString()));
     value.set("details", std::move(details));
     return value;
+}
+
+/// Returns a lower number for a more urgent problem.
+int rankOfProblem(const AttentionProblem &problem)
+{
+    using enum StatusType;
+    const auto namesSites = [](const AttentionEntry &entry) { return entry.details.contains(u"lost_sites"); };
+    if (problem.type == NodeCutOff && problem.details.contains(u"is_entry"))
+        return 0; // It explains the other entries.
+    if (problem.severity == StatusSeverity::Critical)
+        return 1;
+    if (problem.isProblem() && (namesSites(problem) || std::ranges::any_of(problem.others, namesSites)))
+        return 2;
+    if (problem.type == RolloutWaiting)
+        return 3;
+    return problem.isProblem() && !problem.isOneOf({TokenExpiring, CertificateExpiring, MixedReleases}) ? 4 : 5;
+}
+
+/// Returns the sites in which instances have failed, and none is left. Without waves, the first label is the site.
+QStringList findLostSites(const QList<InstanceRow> &instances, const WaveLabels &waves)
+{
+    using enum InstanceState;
+    QMap<QString, bool> isLost;
+    for (const InstanceRow &row : instances) {
+        const QString site = waves.entries.empty() ? QString::fromUtf8(row.labels.value(0))
+                                                   : QString::fromStdString(waves.siteOf(row.labels).label);
+        const bool hasFailed
+            = row.state == Silent || row.state == Crashed || row.state == Unhealthy || row.state == TokenRefused;
+        if (!site.isEmpty() && row.state != Stopped && !row.isOutOfService)
+            isLost[site] = hasFailed && isLost.value(site, true);
+    }
+    return isLost.keys(true);
 }
 
 QList<AttentionProblem> groupEntries(const QList<AttentionEntry> &entries)
@@ -50,9 +88,7 @@ QList<AttentionProblem> groupEntries(const QList<AttentionEntry> &entries)
         }
         problems << problem;
     }
-    std::ranges::stable_partition(problems, [](const AttentionEntry &entry) {
-        return entry.severity == StatusSeverity::Critical || entry.type == StatusType::RolloutWaiting;
-    });
+    std::ranges::stable_sort(problems, {}, rankOfProblem);
     return problems;
 }
 
@@ -80,6 +116,9 @@ StatusWatch &StatusWatch::of(ClusterClient &client)
     if (!watch) {
         watch = new StatusWatch(client);
         watch->setParent(&client);
+        watch->m_policies = &PolicyWatch::of(client);
+        connect(&client, &ClusterClient::statusRead, watch, &StatusWatch::updateOwnDetails);
+        connect(watch, &StatusWatch::changed, watch, &StatusWatch::followServices);
         watch->follow(QByteArray());
     }
     return *watch;
@@ -97,6 +136,46 @@ void StatusWatch::follow(const std::optional<QByteArray> &path)
 void StatusWatch::setOwnEntries(const QList<AttentionEntry> &entries)
 {
     if (std::exchange(m_ownEntries, entries) != entries)
+        restart();
+}
+
+/// Follows the instances of the services that have lost some, because the status knows no sites.
+void StatusWatch::followServices()
+{
+    auto before = std::exchange(m_services, {});
+    for (const AttentionEntry &entry : std::as_const(m_report.entries)) {
+        if (m_services.size() == maxFollowedServices || m_services.contains(entry.path)
+            || !entry.isOneOf({StatusType::HostsExpired, StatusType::InstancesUnhealthy}))
+            continue;
+        std::unique_ptr<StatusWatch> &watch = m_services[entry.path] = std::move(before[entry.path]);
+        if (!watch) {
+            watch = std::make_unique<StatusWatch>(m_client, Route::Instances);
+            watch->follow(entry.path);
+        }
+    }
+}
+
+void StatusWatch::updateOwnDetails()
+{
+    OwnDetails own;
+    for (const MemberStatus &member : m_client.status().members) {
+        const QByteArray path = "/cluster/members/" + member.id;
+        if (member.isBeyondPartition())
+            own[path][u"cut_off"] = member.state == MemberStatus::State::CutOff;
+        else if (member.id == m_client.status().self && m_client.status().isCutOff)
+            own[path][u"is_entry"] = true;
+    }
+    for (const auto &[service, watch] : m_services) {
+        WaveLabels waves;
+        for (const QByteArray &path : m_report.worstOf(service)->subjects) {
+            if (const Policy *policy = m_policies->find(path); policy && !policy->waves.isEmpty())
+                waves = WaveLabels::parse(policy->waves.toStdString());
+        }
+        const QStringList sites = findLostSites(watch->report().instances, waves);
+        if (!sites.isEmpty() && watch->report().coversResources())
+            own[service][u"lost_sites"] = QJsonArray::fromStringList(sites);
+    }
+    if (std::exchange(m_ownDetails, own) != own)
         restart();
 }
 
@@ -160,8 +239,8 @@ void StatusWatch::processResponse(const ApiResponse &response)
         m_nextRead.start(pause + std::chrono::milliseconds((m_report.entries.size() + m_report.instances.size()) / 4));
         Q_EMIT changed();
     };
-    const auto parse = [body = response.body, route = m_route, path = *m_path] {
-        const auto report = route == Route::Status ? parseAttentionReport(body) : parseInstanceReport(body, path);
+    const auto parse = [body = response.body, route = m_route, path = *m_path, own = m_ownDetails] {
+        const auto report = route == Route::Status ? parseAttentionReport(body, own) : parseInstanceReport(body, path);
         return std::pair(report, report ? groupEntries(report->entries) : QList<AttentionProblem>());
     };
     runInBackground(*this, parse, publish);

@@ -9,12 +9,15 @@
 #include <QObject>
 #include <QTimer>
 
+#include <map>
+#include <memory>
 #include <optional>
 
 namespace nesoi
 {
 
 class ClusterClient;
+class PolicyWatch;
 
 /// The entries that describe one problem. It is the most severe of them.
 struct AttentionProblem : AttentionEntry {
@@ -45,13 +48,15 @@ public:
     /// Sets the entries that the console adds to those of the node. They must have the severity Info.
     void setOwnEntries(const QList<AttentionEntry> &entries);
     [[nodiscard]] const AttentionReport &report() const { return m_report; }
-    /// Returns the entries as `nesoi status` groups them: critical problems, proposals, warnings, and then the rest.
+    /// Returns the entries as `nesoi status` groups them, the most urgent first.
     [[nodiscard]] const QList<AttentionProblem> &problems() const { return m_problems; }
 
 Q_SIGNALS:
     void changed();
 
 private:
+    void followServices();
+    void updateOwnDetails();
     void restart();
     void read();
     void processResponse(const ApiResponse &response);
@@ -64,6 +69,9 @@ private:
     AttentionReport m_report;
     QList<AttentionProblem> m_problems;
     QList<AttentionEntry> m_ownEntries;
+    OwnDetails m_ownDetails;
+    const PolicyWatch *m_policies = nullptr; ///< Only the shared watch has it, like m_services.
+    std::map<QByteArray, std::unique_ptr<StatusWatch>> m_services; ///< The instances of those that have lost some.
     QByteArray m_etag;
     RequestHandle m_request;
     QTimer m_nextRead;
