@@ -6,6 +6,7 @@
 #include "client/catalog/rowparser.h"
 #include "common/api/instances/instanceaction.h"
 #include "common/text/names.h"
+#include "models/agetext.h"
 #include "models/hostmodel.h"
 
 #include <QDateTime>
@@ -323,9 +324,7 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
         return usual;
     case AfterChange:
     case CrashedAfterChange:
-        //: %1: path of an application. It was changed just before instances failed.
-        return explain(tr("Just before, %1 was changed.").arg(application),
-                       tr("Review that change, and undo it if it is the cause."));
+        return explain(changeText(object), tr("Review that change, and undo it if it is the cause."));
     case VersionWithheld:
         return advise(tr("Check the services that the instances depend on, and see their logs. Nesoi tries that change "
                          "by itself, and keeps it if it helps."));
@@ -424,6 +423,16 @@ StatusTexts::Description StatusTexts::withOwnDetails(const AttentionEntry &entry
                                                    : usual.nextStep,
             //: State of a service that has no live instance in a site, such as a data centre.
             tr("site lost")};
+}
+
+QString StatusTexts::changeText(const QJsonObject &object)
+{
+    const AttentionEntry entry{.details = object};
+    const QString age = ageText(entry.timeIn(u"changed_at"), nowMicroseconds());
+    const QString application = object[u"application"].toString();
+    //: %1: path of an application. %2: a text such as "just now" or "3 min ago".
+    return age.isEmpty() ? tr("A change of %1 may be the cause.").arg(application)
+                         : tr("%1 was changed %2.").arg(application, age);
 }
 
 /// Returns a space and a sentence that says what Nesoi has done to the instances, or nothing.

@@ -38,6 +38,7 @@ private:
     [[nodiscard]] static Description describeSituation(StatusSituation situation, const QJsonObject &object,
                                                        const Description &usual);
     [[nodiscard]] static Description withOwnDetails(const AttentionEntry &entry, const Description &usual);
+    [[nodiscard]] static QString changeText(const QJsonObject &object);
     [[nodiscard]] static QString actionText(const QJsonObject &object);
     [[nodiscard]] static QString gapText(const AttentionReport::Gap &gap);
 };

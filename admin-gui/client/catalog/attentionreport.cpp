@@ -21,6 +21,18 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
+/// Nodes also blame a change that is older than all instances, although no earlier version has served.
+void dropBaselessBlame(AttentionEntry &entry)
+{
+    using enum StatusSituation;
+    if (!entry.details.contains(u"changed_at") || entry.timeIn(u"first_host_at") <= entry.timeIn(u"changed_at"))
+        return;
+    for (const QStringView key : {u"changed_at", u"by", u"reason", u"working_version"})
+        entry.details.remove(key);
+    if (entry.situation == AfterChange || entry.situation == CrashedAfterChange)
+        entry.situation = entry.situation == AfterChange ? Usual : Crashed;
+}
+
 AttentionEntry parseAttentionEntry(const QJsonObject &object, const OwnDetails &own)
 {
     AttentionEntry entry{.type = parseStatusType(object["type"_L1].toString().toStdString()),
@@ -37,6 +49,7 @@ AttentionEntry parseAttentionEntry(const QJsonObject &object, const OwnDetails &
     const QJsonObject further = own.value(entry.path);
     for (auto detail = further.begin(); detail != further.end(); ++detail)
         entry.details.insert(detail.key(), *detail);
+    dropBaselessBlame(entry);
     return entry;
 }
 

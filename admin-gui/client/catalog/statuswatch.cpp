@@ -10,6 +10,7 @@
 #include "common/api/status/statusproblems.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 #include <algorithm>
 #include <chrono>
@@ -22,7 +23,7 @@ namespace nesoi
 namespace
 {
 
-constexpr size_t maxFollowedServices = 16; ///< Each needs a connection. The entries of further ones name no site.
+constexpr size_t maxFollowedServices = 16; ///< The entries of further services stay as the node sends them.
 
 /// Returns what findStatusProblems() needs of an entry.
 ConfigValue valueOfEntry(const AttentionEntry &entry)
@@ -139,20 +140,38 @@ void StatusWatch::setOwnEntries(const QList<AttentionEntry> &entries)
         restart();
 }
 
-/// Follows the instances of the services that have lost some, because the status knows no sites.
 void StatusWatch::followServices()
 {
     auto before = std::exchange(m_services, {});
     for (const AttentionEntry &entry : std::as_const(m_report.entries)) {
-        if (m_services.size() == maxFollowedServices || m_services.contains(entry.path)
-            || !entry.isOneOf({StatusType::HostsExpired, StatusType::InstancesUnhealthy}))
+        const bool isPartial = entry.isOneOf({StatusType::HostsExpired, StatusType::InstancesUnhealthy});
+        const bool blames = entry.details.contains(u"changed_at") || entry.details.contains(u"first_host_at");
+        if (!entry.path.startsWith("/srv/") || (!isPartial && !blames))
             continue;
-        std::unique_ptr<StatusWatch> &watch = m_services[entry.path] = std::move(before[entry.path]);
-        if (!watch) {
-            watch = std::make_unique<StatusWatch>(m_client, Route::Instances);
-            watch->follow(entry.path);
+        if (m_services.size() == maxFollowedServices && !m_services.contains(entry.path))
+            continue;
+        ServiceFacts &facts = m_services.try_emplace(entry.path, std::move(before[entry.path])).first->second;
+        if (isPartial && !facts.instances) {
+            facts.instances = std::make_unique<StatusWatch>(m_client, Route::Instances);
+            facts.instances->follow(entry.path);
         }
+        if (blames && !facts.history)
+            readFirstHost(entry.path);
     }
+}
+
+void StatusWatch::readFirstHost(const QByteArray &service)
+{
+    const ApiRequest request{.path = "/history", .query = {{"path", service}, {"limit", "500"}}};
+    m_services[service].history
+        = m_http.send(m_client.state().node, request, this, [this, service](const ApiResponse &response) {
+              const QJsonArray versions = QJsonDocument::fromJson(response.body).array();
+              if (response.hasNext || response.lacksHistory || versions.isEmpty()
+                  || versions.last()[u"event"] != QLatin1StringView("created"))
+                  return;
+              m_services[service].firstHostAt = versions.last()[u"updated_at"].toString();
+              updateOwnDetails();
+          });
 }
 
 void StatusWatch::updateOwnDetails()
@@ -165,14 +184,17 @@ void StatusWatch::updateOwnDetails()
         else if (member.id == m_client.status().self && m_client.status().isCutOff)
             own[path][u"is_entry"] = true;
     }
-    for (const auto &[service, watch] : m_services) {
+    for (const auto &[service, facts] : m_services) {
+        if (!facts.firstHostAt.isEmpty())
+            own[service][u"first_host_at"] = facts.firstHostAt;
+        if (!facts.instances || !facts.instances->report().coversResources())
+            continue;
         WaveLabels waves;
         for (const QByteArray &path : m_report.worstOf(service)->subjects) {
             if (const Policy *policy = m_policies->find(path); policy && !policy->waves.isEmpty())
                 waves = WaveLabels::parse(policy->waves.toStdString());
         }
-        const QStringList sites = findLostSites(watch->report().instances, waves);
-        if (!sites.isEmpty() && watch->report().coversResources())
+        if (const QStringList sites = findLostSites(facts.instances->report().instances, waves); !sites.isEmpty())
             own[service][u"lost_sites"] = QJsonArray::fromStringList(sites);
     }
     if (std::exchange(m_ownDetails, own) != own)

@@ -55,7 +55,15 @@ Q_SIGNALS:
     void changed();
 
 private:
+    /// What the status does not say about a service that has a problem.
+    struct ServiceFacts {
+        std::unique_ptr<StatusWatch> instances; ///< Null unless it has lost a part of them.
+        std::optional<RequestHandle> history; ///< Nothing until a change is blamed.
+        QString firstHostAt; ///< When its first host was created. Empty: not known.
+    };
+
     void followServices();
+    void readFirstHost(const QByteArray &service);
     void updateOwnDetails();
     void restart();
     void read();
@@ -71,7 +79,7 @@ private:
     QList<AttentionEntry> m_ownEntries;
     OwnDetails m_ownDetails;
     const PolicyWatch *m_policies = nullptr; ///< Only the shared watch has it, like m_services.
-    std::map<QByteArray, std::unique_ptr<StatusWatch>> m_services; ///< The instances of those that have lost some.
+    std::map<QByteArray, ServiceFacts> m_services; ///< By path.
     QByteArray m_etag;
     RequestHandle m_request;
     QTimer m_nextRead;
