@@ -401,7 +401,9 @@ void ClusterMapTest::linksShowLaggingMembers()
 {
     ClusterStatus cluster = unhealthyCluster(7);
     const MapPicture picture = composeMap(cluster, frameOf(defaultSize));
-    QCOMPARE(picture.links.size(), 6);
+    QCOMPARE(picture.links.size(), 7); // The entry node has one, too, so that no side seems to be broken.
+    for (const LinkPicture &link : picture.links)
+        QCOMPARE(link.start, picture.links.first().start);
     QCOMPARE(linkTo(picture, idOf(1)).line, LinkPicture::Line::Solid);
     QCOMPARE(linkTo(picture, idOf(2)).line, LinkPicture::Line::Dashed);
     QCOMPARE(linkTo(picture, idOf(2)).text, u"lags by 75 s"_s);
@@ -412,8 +414,8 @@ void ClusterMapTest::linksShowLaggingMembers()
     const MapPicture later = composeMap(cluster, frameOf(defaultSize));
     QVERIFY(linkTo(later, idOf(2)).width > linkTo(picture, idOf(2)).width);
 
-    cluster.members[0].comparedAgoS = 90; // The entry node has no link, so its label contains the text.
-    QVERIFY(islandOf(composeMap(cluster, frameOf(defaultSize)), idOf(0)).status.contains(u"lags by 90 s"_s));
+    cluster.members[0].comparedAgoS = 90;
+    QCOMPARE(linkTo(composeMap(cluster, frameOf(defaultSize)), idOf(0)).text, u"lags by 90 s"_s);
 }
 
 void ClusterMapTest::inLargeClustersLabelsShowLaggingMembers()

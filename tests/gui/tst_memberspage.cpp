@@ -22,7 +22,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
-#include <QTabWidget>
 #include <QTableView>
 #include <QTreeWidget>
 #include <QtTest>
@@ -93,16 +92,13 @@ public:
     {
         return table().model()->index(rowOf(node), column).data().toString();
     }
-    void showTab(MembersPage::Tab tab) { page().findChild<QTabWidget *>()->setCurrentIndex(tab); }
     void clickRow(int node)
     {
-        showTab(MembersPage::TableTab);
         const QRect place = table().visualRect(table().model()->index(rowOf(node), MemberModel::Address));
         QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, place.center());
     }
     void clickIsland(int node)
     {
-        showTab(MembersPage::MapTab);
         const QList<MemberStatus> &members = m_fixture.console().client().status().members;
         const auto index = std::ranges::find(members, m_fixture.memberId(node), &MemberStatus::id) - members.begin();
         QTest::mouseClick(&map(), Qt::LeftButton, {}, map().memberRect(static_cast<int>(index)).center().toPoint());
@@ -137,7 +133,6 @@ void MembersPageTest::mapTableAndDetailShareTheSelection()
     const QByteArray id = shown.table().currentIndex().data(TableModel::PathRole).toByteArray();
     QCOMPARE(shown.map().current(), id);
 
-    shown.showTab(MembersPage::MapTab);
     shown.map().setFocus();
     QTest::keyClick(&shown.map(), Qt::Key_Home);
     QCOMPARE(shown.table().currentIndex().data(TableModel::PathRole).toByteArray(), shown.map().current());
@@ -246,8 +241,6 @@ void MembersPageTest::showsWhoVotes()
     shown.clickRow(2);
     QVERIFY(!shown.button(u"removeNode"_s).isVisible());
     fixture.picture(u"members-voters"_s);
-    shown.showTab(MembersPage::MapTab);
-    fixture.picture(u"members-voters-map"_s);
 }
 
 void MembersPageTest::claimsNoVotersThatItDoesNotKnow()

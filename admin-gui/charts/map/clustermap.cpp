@@ -228,7 +228,7 @@ QSize ClusterMap::sizeHint() const
 
 QSize ClusterMap::minimumSizeHint() const
 {
-    return {260, 220};
+    return {260, 110};
 }
 
 QRectF ClusterMap::legend() const

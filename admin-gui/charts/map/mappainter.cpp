@@ -36,12 +36,9 @@ void paintLink(QPainter &painter, const LinkPicture &link)
         pen.setDashPattern({6 / link.width + 1, 4 / link.width + 2});
     if (link.line == LinkPicture::Line::Dotted)
         pen.setDashPattern({0.1, 3.5});
-    QPainterPath way(link.start);
-    way.quadTo(link.bend, link.end);
     painter.setOpacity(link.opacity);
     painter.setPen(pen);
-    painter.setBrush(Qt::NoBrush);
-    painter.drawPath(way);
+    painter.drawLine(link.start, link.end);
 }
 
 void paintLinkLabel(QPainter &painter, const LinkPicture &link, const MapFrame &frame)

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace nesoi
 {
@@ -102,6 +103,7 @@ private:
             names = shortAddresses(names);
             layout = placeMembers(names.size(), sea(), widest(names));
         }
+        m_isRing = layout.ring;
         if (!layout.ring)
             moveEntryToMiddle(layout);
         for (qsizetype i = 0; i < m_cluster.members.size(); ++i) {
@@ -178,30 +180,31 @@ private:
         return status.join(u" · "_s);
     }
 
+    /// A node does not say which others are connected directly, so all links meet in the middle.
     void addLinks()
     {
         const auto entry = std::ranges::find_if(m_picture.islands, &IslandPicture::entry);
         if (entry == m_picture.islands.end())
             return;
+        QPointF middle;
+        for (const IslandPicture &island : std::as_const(m_picture.islands))
+            middle += island.place / static_cast<double>(m_picture.islands.size());
+        const bool hasOpenMiddle = m_isRing && m_picture.islands.size() > 2;
         for (qsizetype i = 0; i < m_picture.islands.size(); ++i) {
-            if (!m_picture.islands.at(i).entry)
-                m_picture.links << linkBetween(*entry, m_picture.islands.at(i), m_cluster.members.at(i));
+            if (hasOpenMiddle || !m_picture.islands.at(i).entry)
+                m_picture.links << linkBetween(hasOpenMiddle ? middle : entry->place, m_picture.islands.at(i),
+                                               m_cluster.members.at(i));
         }
     }
 
-    [[nodiscard]] LinkPicture linkBetween(const IslandPicture &entry, const IslandPicture &other,
-                                          const MemberStatus &member) const
+    [[nodiscard]] LinkPicture linkBetween(QPointF middle, const IslandPicture &other, const MemberStatus &member) const
     {
         const ChartTheme &theme = m_frame.theme;
         const bool few = m_picture.islands.size() <= maxLabelledLinks;
         LinkPicture link;
         link.to = other.id;
-        link.start = entry.place;
+        link.start = middle;
         link.end = other.place;
-        // Links are bent towards the centre, so that they do not overlap.
-        const QPointF half = (link.start + link.end) / 2;
-        const QPointF middle = m_frame.area.center() + m_frame.pan;
-        link.bend = few && m_picture.islands.size() > 2 ? half + (middle - half) * 0.28 : half;
         link.color = m_frame.stale ? theme.neutral : theme.link;
         link.width = few ? 1.6 : 1.0;
         // With many links, each is more transparent.
@@ -229,8 +232,7 @@ private:
                 continue;
             const QSizeF size(m_statusMetrics.horizontalAdvance(link.text) + 16, m_statusMetrics.height() + 6);
             for (const double way : {0.5, 0.6, 0.4, 0.68, 0.32}) {
-                const QPointF place
-                    = (1 - way) * (1 - way) * link.start + 2 * way * (1 - way) * link.bend + way * way * link.end;
+                const QPointF place = link.start + way * (link.end - link.start);
                 QRectF rect(QPointF(), size);
                 rect.moveCenter(place);
                 if (!isFreeForLink(rect))
@@ -288,6 +290,7 @@ private:
     QFontMetricsF m_nameMetrics;
     QFontMetricsF m_statusMetrics;
     QList<QRectF> m_linkLabels; // Rectangles of the labels of links.
+    bool m_isRing = false;
     MapPicture m_picture;
 };
 
@@ -308,7 +311,6 @@ LinkPicture mix(const LinkPicture &first, const LinkPicture &second, double shar
 {
     LinkPicture link = second;
     link.start = first.start + (second.start - first.start) * share;
-    link.bend = first.bend + (second.bend - first.bend) * share;
     link.end = first.end + (second.end - first.end) * share;
     link.color = mixed(first.color, second.color, share);
     link.width = first.width + (second.width - first.width) * share;

@@ -41,13 +41,12 @@ struct IslandPicture {
     bool operator==(const IslandPicture &) const = default;
 };
 
-/// A line from the entry node (the member to which the console is connected) to another member.
+/// A line to a member from the middle of the cluster. Unless the members form a ring, the entry node is the middle.
 struct LinkPicture {
     enum class Line : quint8 { Solid, Dashed, Dotted }; ///< Up to date; lags or unknown; dead or left.
 
     QByteArray to;
     QPointF start;
-    QPointF bend;
     QPointF end;
     QColor color;
     double width = 1;

@@ -29,7 +29,6 @@
 #include <QHeaderView>
 #include <QSortFilterProxyModel>
 #include <QStyledItemDelegate>
-#include <QTabWidget>
 #include <QTableView>
 
 #include <algorithm>
@@ -89,7 +88,6 @@ MembersPage::MembersPage(PageContext context, QWidget *parent)
     , m_sorted(new QSortFilterProxyModel(this))
     , m_table(named("nodes", new QTableView(this))) // Compat(0.3.0): ignores its saved columns.
     , m_detail(new MemberDetail(*m_connectHere, *m_compare, *m_copyAddress, *m_remove, this))
-    , m_tabs(new QTabWidget(this))
 {
     m_copyAddress->setShortcut(QKeySequence(u"Ctrl+Shift+C"_s));
     setUpTable();
@@ -113,6 +111,8 @@ void MembersPage::setUpTable()
     m_table->setShowGrid(false);
     m_table->setTabKeyNavigation(false);
     m_table->setWordWrap(false);
+    m_table->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
+    m_table->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Maximum); // The map gets the height that the rows leave.
     m_table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 14);
@@ -128,17 +128,12 @@ void MembersPage::createLayout()
     for (QWidget *view : std::initializer_list<QWidget *>{m_table, m_map}) {
         view->addActions({m_connectHere, m_compare, m_copyAddress, m_remove});
         view->setContextMenuPolicy(Qt::ActionsContextMenu);
-        auto *tab = new QWidget(this);
-        boxColumn(0, {view}, tab)->setContentsMargins(0, 8, 0, 0);
-        m_tabs->addTab(tab, {});
     }
 
     auto *notice = new RightsNotice(m_context.client, "/metrics", this);
-    boxColumn(12, {boxRow(12, {{boxColumn(4, {m_title, m_hint, m_voters}), 2}, {notice, 1}}), {m_tabs, 1}, m_detail},
-              this)
-        ->setContentsMargins(20, 16, 20, 16);
-    onEvents(*this, {QEvent::FocusIn},
-             [this] { m_tabs->currentIndex() == TableTab ? m_table->setFocus() : m_tabs->setFocus(); });
+    QLayout *head = boxRow(12, {{boxColumn(4, {m_title, m_hint, m_voters}), 2}, {notice, 1}});
+    boxColumn(10, {head, {m_map, 1}, {m_table, 1}, m_detail}, this)->setContentsMargins(20, 16, 20, 16);
+    onEvents(*this, {QEvent::FocusIn}, [this] { m_table->setFocus(); });
 }
 
 void MembersPage::connectSignals()
@@ -340,10 +335,6 @@ void MembersPage::retranslate()
     m_copyAddress->setText(tr("Copy A&ddress"));
     m_remove->setText(tr("&Remove from Cluster…"));
     m_table->setAccessibleName(tr("Nodes"));
-    //: Title of a tab with a table of the nodes.
-    m_tabs->setTabText(TableTab, tr("Table"));
-    //: Title of a tab with a map of the nodes.
-    m_tabs->setTabText(MapTab, tr("Map"));
 }
 
 } // namespace nesoi

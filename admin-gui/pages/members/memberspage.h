@@ -12,7 +12,6 @@
 class QAction;
 class QSortFilterProxyModel;
 class QTableView;
-class QTabWidget;
 
 namespace nesoi
 {
@@ -23,14 +22,12 @@ class MemberDetail;
 class MemberModel;
 struct MemberStatus;
 
-/// Shows the nodes of the cluster in a table, and describes the selected one. The map has its own tab.
+/// Shows the nodes of the cluster on a map and in a table, and describes the selected one.
 class MembersPage : public QWidget
 {
     Q_OBJECT
 
 public:
-    enum Tab : quint8 { TableTab, MapTab };
-
     /// The objects that context refers to must outlive the page.
     explicit MembersPage(PageContext context, QWidget *parent = nullptr);
 
@@ -74,7 +71,6 @@ private:
     QSortFilterProxyModel *m_sorted;
     QTableView *m_table;
     MemberDetail *m_detail;
-    QTabWidget *m_tabs;
 };
 
 } // namespace nesoi
