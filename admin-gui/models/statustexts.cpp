@@ -286,7 +286,10 @@ StatusTexts::Description StatusTexts::describeType(StatusType type, const QJsonO
     case MixedReleases:
         return {tr("The nodes run different releases: %1.").arg(details.text(u"releases")), tr("Finish the upgrade.")};
     case VoterAbsent:
-        return {tr("This voter is absent."), tr("Start it, or hand its vote over with nesoi voters set.")};
+        // The list of nodes lacks a voter that the connected node has never met.
+        return {tr("This voter is absent."),
+                object.contains(u"address") ? tr("Start it, or hand its vote over to another node.")
+                                            : tr("Start it, or hand its vote over with nesoi voters set.")};
     case VotersIncomplete:
         return {tr("There are too few voters, or their change is stuck."),
                 tr("Start the missing nodes, and run nesoi voters set.")};
@@ -384,7 +387,7 @@ StatusTexts::Description StatusTexts::describeSituation(StatusSituation situatio
     case BlockedByOtherApplication:
         return explain(tr("Another application was refused with it, and cannot be reverted."), usual.nextStep);
     case Voter:
-        return advise(tr("Start it, or hand its vote over with nesoi voters set."));
+        return advise(tr("Start it, or hand its vote over to another node."));
     case InMinority:
         return advise(tr("The connected node sees no majority, so it may be the one that is cut off. Check the "
                          "network, and whether the other nodes are running."));

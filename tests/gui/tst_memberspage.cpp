@@ -44,7 +44,7 @@ private Q_SLOTS:
     void historyContainsTheSelection();
     void showsTheMemoryOfANode();
     void saysThatTheTokenMayNotReadTheLoad();
-    void showsWhoVotes();
+    void showsWhoVotesAndHandsAVoteOver();
     void claimsNoVotersThatItDoesNotKnow();
     void comparesTwoNodes();
     void comparesWithThePresentTokenAndCa();
@@ -224,7 +224,7 @@ void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
     QVERIFY(openDialog<SignInDialog>(window));
 }
 
-void MembersPageTest::showsWhoVotes()
+void MembersPageTest::showsWhoVotesAndHandsAVoteOver()
 {
     Shown shown(4);
     ConsoleFixture &fixture = shown.fixture();
@@ -240,7 +240,30 @@ void MembersPageTest::showsWhoVotes()
     QVERIFY(waitFor([&] { return showsText(shown.page(), u"Live voters: 2 of 3."_s); }));
     shown.clickRow(2);
     QVERIFY(!shown.button(u"removeNode"_s).isVisible());
+    QTRY_VERIFY(showsText(shown.page(), u"hand its vote over to another node"_s));
     fixture.picture(u"members-voters"_s);
+    shown.window().resize(800, 600);
+    fixture.picture(u"members-voters-small"_s);
+    QVERIFY(shown.map().isVisible() && shown.table().isVisible());
+
+    ClusterClient &client = fixture.console().client();
+    client.setReadOnly(true);
+    QVERIFY(!shown.button(u"handOverVote"_s).isVisible());
+    client.setReadOnly(false);
+    QVERIFY(click(shown.page(), u"handOverVote"_s));
+    auto *dialog = openDialog<QDialog>(shown.page());
+    QCOMPARE(dialog->findChild<QComboBox *>()->currentText(), fixture.address(3));
+    takePicture(*dialog, u"members-hand-over"_s);
+    QVERIFY(click(*dialog, u"handOver"_s));
+    QTRY_VERIFY(showsText(shown.page(), u"Live voters: 3 of 3."_s));
+    for (int node = 0; node < 4; ++node)
+        QCOMPARE(shown.cell(node, MemberModel::Role).contains(u"voter"_s), node != 2);
+    QVERIFY(shown.button(u"removeNode"_s).isVisible());
+
+    shown.clickRow(1);
+    QVERIFY(click(shown.page(), u"handOverVote"_s));
+    dialog = openDialog<QDialog>(shown.page());
+    QVERIFY(showsText(*dialog, u"Add a node first."_s) && !click(*dialog, u"handOver"_s));
 }
 
 void MembersPageTest::claimsNoVotersThatItDoesNotKnow()

@@ -241,7 +241,7 @@ void OverviewPageTest::minorityGetsNoAdviceAboutVotes()
             steps << StatusTexts::describe(entry).nextStep;
         return steps;
     };
-    QCOMPARE(adviceWith("no-leader").filter(u"nesoi voters set"_s).size(), 3);
+    QCOMPARE(adviceWith("no-leader").filter(u"vote"_s).size(), 3);
     QCOMPARE(adviceWith("cut-off").filter(u"sees no majority"_s).size(), 3);
     QVERIFY(adviceWith("cut-off").filter(u"vote"_s).isEmpty());
 }

@@ -18,7 +18,7 @@ namespace nesoi
 using namespace Qt::StringLiterals;
 
 MemberDetail::MemberDetail(QAction &connectHere, QAction &compare, QAction &copyAddress, QAction &remove,
-                           QWidget *parent)
+                           QAction &handOver, QWidget *parent)
     : QFrame(parent)
     , m_address(named("address", new Label(Label::Rank::Heading, this)))
     , m_state(new Label(Label::Rank::Body, this))
@@ -35,8 +35,10 @@ MemberDetail::MemberDetail(QAction &connectHere, QAction &compare, QAction &copy
     m_more->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
     boxColumn(11,
-              {boxColumn(3, {m_address, m_state, m_more, m_hints}),
-               boxRow(8, {m_connect, m_compare, m_copy, buttonFor(remove), freeSpace})},
+              {boxColumn(3,
+                         {boxRow(8, {{boxColumn(3, {m_address, m_state}), 1}, buttonFor(remove), buttonFor(handOver)}),
+                          m_more, m_hints}),
+               boxRow(8, {m_connect, m_compare, m_copy, freeSpace})},
               this)
         ->setContentsMargins(16, 12, 16, 14);
     showNone();

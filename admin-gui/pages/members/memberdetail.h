@@ -23,7 +23,7 @@ class MemberDetail : public QFrame
 public:
     /// The buttons trigger these actions and show their texts. After a change of the language, the caller must call
     /// showMember() again.
-    MemberDetail(QAction &connectHere, QAction &compare, QAction &copyAddress, QAction &remove,
+    MemberDetail(QAction &connectHere, QAction &compare, QAction &copyAddress, QAction &remove, QAction &handOver,
                  QWidget *parent = nullptr);
 
     void showMember(const MemberStatus &member, const ClusterStatus &cluster);

@@ -12,6 +12,7 @@
 #include "models/membertexts.h"
 #include "models/statustexts.h"
 #include "pages/compare/comparedialog.h"
+#include "pages/members/handoverdialog.h"
 #include "pages/members/memberdetail.h"
 #include "pages/members/removenodedialog.h"
 #include "shell/banner/bannerstack.h"
@@ -80,6 +81,7 @@ MembersPage::MembersPage(PageContext context, QWidget *parent)
     , m_compare(named("compareNode", new QAction(symbol(u"sidebyside"_s), {}, this)))
     , m_copyAddress(named("copyAddress", new QAction(symbol(u"copy"_s), {}, this)))
     , m_remove(named("removeNode", new QAction(symbol(u"remove"_s), {}, this)))
+    , m_handOver(named("handOverVote", new QAction(symbol(u"members"_s), {}, this)))
     , m_title(new Label(Label::Rank::Title, this))
     , m_hint(new Label(Label::Rank::Hint, this))
     , m_voters(new Label(Label::Rank::Hint, this))
@@ -87,7 +89,7 @@ MembersPage::MembersPage(PageContext context, QWidget *parent)
     , m_model(new MemberModel(this))
     , m_sorted(new QSortFilterProxyModel(this))
     , m_table(named("nodes", new QTableView(this))) // Compat(0.3.0): ignores its saved columns.
-    , m_detail(new MemberDetail(*m_connectHere, *m_compare, *m_copyAddress, *m_remove, this))
+    , m_detail(new MemberDetail(*m_connectHere, *m_compare, *m_copyAddress, *m_remove, *m_handOver, this))
 {
     m_copyAddress->setShortcut(QKeySequence(u"Ctrl+Shift+C"_s));
     setUpTable();
@@ -126,7 +128,7 @@ void MembersPage::setUpTable()
 void MembersPage::createLayout()
 {
     for (QWidget *view : std::initializer_list<QWidget *>{m_table, m_map}) {
-        view->addActions({m_connectHere, m_compare, m_copyAddress, m_remove});
+        view->addActions({m_connectHere, m_compare, m_copyAddress, m_remove, m_handOver});
         view->setContextMenuPolicy(Qt::ActionsContextMenu);
     }
 
@@ -163,6 +165,10 @@ void MembersPage::connectSignals()
     connect(m_remove, &QAction::triggered, this, [this] {
         if (const MemberStatus *member = selectedMember())
             (new RemoveNodeDialog(m_context, *member, this))->open();
+    });
+    connect(m_handOver, &QAction::triggered, this, [this] {
+        if (const MemberStatus *member = selectedMember())
+            (new HandOverDialog(m_context, *member, this))->open();
     });
 }
 
@@ -236,10 +242,12 @@ void MembersPage::showProblems()
     const bool isDead = member != nullptr && member->state == MemberStatus::State::Dead
         && !(cluster.isCutOff && std::ranges::any_of(cluster.members, &MemberStatus::isBeyondPartition));
     const QString obstacle = RemoveNodeDialog::obstacle(m_context.client);
-    if (isDead && !obstacle.isEmpty())
-        lines << obstacle;
-    // The cluster refuses to remove a voter. The status says how to hand its vote over.
-    const bool isVoter = member != nullptr && !MemberTexts::vote(*member, m_context.client.status()).isEmpty();
+    // The cluster refuses to remove a voter.
+    const bool isVoter = member != nullptr && !MemberTexts::vote(*member, cluster).isEmpty();
+    const bool canHandOver = isVoter && !cluster.isCutOff && !cluster.areVotersChanging && m_context.client.isOnline();
+    m_handOver->setVisible(canHandOver && obstacle.isEmpty());
+    if (isDead && !obstacle.isEmpty() && (canHandOver || !isVoter))
+        lines << (isVoter ? tr("Only an administrator with a writable connection can hand over the vote.") : obstacle);
     m_remove->setVisible(isDead && !isVoter && obstacle.isEmpty() && m_context.client.isOnline());
     m_detail->setHints(lines);
 }
@@ -334,6 +342,7 @@ void MembersPage::retranslate()
     m_compare->setText(tr("Co&mpare With This Node"));
     m_copyAddress->setText(tr("Copy A&ddress"));
     m_remove->setText(tr("&Remove from Cluster…"));
+    m_handOver->setText(tr("&Hand Over Vote…"));
     m_table->setAccessibleName(tr("Nodes"));
 }
 

@@ -63,6 +63,7 @@ private:
     QAction *m_compare;
     QAction *m_copyAddress;
     QAction *m_remove;
+    QAction *m_handOver;
     Label *m_title;
     Label *m_hint;
     Label *m_voters;
