@@ -12,7 +12,6 @@
 #include <QAccessible>
 #include <QApplication>
 #include <QFrame>
-#include <QLabel>
 #include <QProxyStyle>
 #include <QSignalSpy>
 #include <QToolButton>
@@ -213,7 +212,7 @@ private Q_SLOTS:
     void enterAndSpaceActivateAMember();
     void firstKeyPressSelectsAMember();
     void removedMemberIsNotSelected();
-    void cardShowsTheDetails();
+    void toolTipShowsTheDetails();
 
     void wheelZoomsAtTheMousePointer();
     void zoomsByKeysAndButtons();
@@ -632,30 +631,18 @@ void ClusterMapTest::removedMemberIsNotSelected()
     QCOMPARE(map->current(), QByteArray());
 }
 
-void ClusterMapTest::cardShowsTheDetails()
+void ClusterMapTest::toolTipShowsTheDetails()
 {
     ClusterStatus cluster = unhealthyCluster(7);
     cluster.members[3].clockOffsetMs = -1234.5;
     const std::unique_ptr<ClusterMap> map = shownMap(cluster);
-    auto *card = map->findChild<QFrame *>(u"memberCard"_s);
-    for (int i = 0; i < 7; ++i) {
-        moveMouse(*map, middleOf(*map, i));
-        QVERIFY(card->isVisible());
-        QVERIFY(map->rect().contains(card->geometry()));
-        QVERIFY(!card->geometry().contains(middleOf(*map, i)));
-    }
     moveMouse(*map, middleOf(*map, 3));
-    const auto says = [&](const QString &text) {
-        const QList<QLabel *> labels = card->findChildren<QLabel *>();
-        return std::any_of(labels.begin(), labels.end(), [&](QLabel *label) { return label->text().contains(text); });
-    };
-    QVERIFY(says(cluster.members[3].address));
-    for (const QString &text : {u"suspect"_s, u"5.4"_s, QString::fromLatin1(idOf(3)), u"1.2 s"_s, u"0.1.0"_s})
-        QVERIFY2(says(text), qPrintable(text));
+    for (const QString &text : {cluster.members[3].address, u"suspect"_s, u"5.4"_s, u"1.2 s"_s})
+        QVERIFY2(map->toolTip().contains(text), qPrintable(text));
     QEvent leave(QEvent::Leave);
     map->setCurrent({});
     QCoreApplication::sendEvent(map.get(), &leave);
-    QVERIFY(!card->isVisible());
+    QVERIFY(map->toolTip().isEmpty());
 }
 
 void ClusterMapTest::wheelZoomsAtTheMousePointer()

@@ -6,7 +6,6 @@
 #include "charts/map/clustermapaccessible.h"
 #include "charts/map/islandshape.h"
 #include "charts/map/mappainter.h"
-#include "charts/map/membercard.h"
 #include "models/membertexts.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/controls.h"
@@ -31,7 +30,6 @@ using namespace Qt::StringLiterals;
 ClusterMap::ClusterMap(QWidget *parent)
     : QWidget(parent)
     , m_transition(new QVariantAnimation(this))
-    , m_card(new MemberCard(this))
     , m_zoomIn(new QToolButton(this))
     , m_zoomOut(new QToolButton(this))
     , m_fit(new QToolButton(this))
@@ -96,7 +94,7 @@ void ClusterMap::setCluster(const ClusterStatus &cluster)
     if (indexOf(m_hovered) < 0)
         m_hovered.clear();
     updatePicture(first ? Transition::Immediate : Transition::Animated);
-    showCard();
+    updateToolTip();
     placeButtons();
 }
 
@@ -131,7 +129,6 @@ void ClusterMap::setCurrent(const QByteArray &id)
     if (index >= 0)
         scrollToMember(index);
     updatePicture(Transition::Immediate);
-    showCard();
     if (index >= 0) {
         QAccessibleEvent focus(this, QAccessible::Focus);
         focus.setChild(index);
@@ -390,7 +387,6 @@ void ClusterMap::mouseMoveEvent(QMouseEvent *event)
         m_pan = {std::clamp(m_pan.x(), -limit.x(), limit.x()), std::clamp(m_pan.y(), -limit.y(), limit.y())};
         setCursor(Qt::ClosedHandCursor);
         updatePicture(Transition::Immediate);
-        showCard();
         return;
     }
     const int member = memberAt(event->position());
@@ -399,7 +395,7 @@ void ClusterMap::mouseMoveEvent(QMouseEvent *event)
         return;
     m_hovered = hovered;
     setCursor(member < 0 ? Qt::ArrowCursor : Qt::PointingHandCursor);
-    showCard();
+    updateToolTip();
     update();
 }
 
@@ -413,7 +409,7 @@ void ClusterMap::leaveEvent(QEvent *event)
 {
     QWidget::leaveEvent(event);
     m_hovered.clear();
-    showCard();
+    updateToolTip();
     update();
 }
 
@@ -429,7 +425,7 @@ void ClusterMap::wheelEvent(QWheelEvent *event)
 void ClusterMap::refresh()
 {
     updatePicture(Transition::Immediate);
-    showCard();
+    updateToolTip();
     placeButtons();
 }
 
@@ -450,18 +446,20 @@ void ClusterMap::placeButtons()
     m_fit->setEnabled(m_zoom > 1);
 }
 
-void ClusterMap::showCard()
+void ClusterMap::updateToolTip()
 {
     const int index = indexOf(m_hovered);
-    if (index < 0 || !sea().contains(m_picture.islands.at(index).place))
-        return m_card->hide();
-    m_card->show(m_cluster->members.at(index), *m_cluster);
-    QList<QRectF> others;
-    for (int i = 0; i < m_picture.islands.size(); ++i) {
-        if (i != index)
-            others << memberRect(i) << m_picture.islands.at(i).label.value_or(QRectF());
-    }
-    m_card->moveBeside(memberRect(index), others);
+    if (index < 0)
+        return setToolTip({});
+    const MemberStatus &member = m_cluster->members.at(index);
+    QStringList lines{MemberTexts::sentence(member, *m_cluster)};
+    //: Of a member: how likely it is that it has failed. %1 is a number.
+    lines << tr("Suspicion: %1").arg(MemberTexts::phi(member.phi));
+    if (m_cluster->comparisonOf(member) != Comparison::NotNeeded)
+        //: Of a member: when it last compared its data with another member's. %1: "3.2 s ago" or "unknown".
+        lines << tr("Compared: %1").arg(MemberTexts::comparedAgo(member.comparedAgoS));
+    lines << tr("Clock offset: %1").arg(MemberTexts::clockOffset(member.clockOffsetMs));
+    setToolTip(lines.join(u'\n'));
 }
 
 void ClusterMap::paintEvent(QPaintEvent *)

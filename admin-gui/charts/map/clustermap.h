@@ -16,11 +16,9 @@ class QVariantAnimation;
 namespace nesoi
 {
 
-class MemberCard;
-
 /// A map of the cluster. Each member is an island. Its colour shows phi, its outline and a text show its state, and the
 /// leader has a crown. Links connect the member that the console uses with all others, and show which of them lag. A
-/// card shows details of the member under the mouse.
+/// tool tip shows details of the member under the mouse.
 ///
 /// Keys: the arrow keys select the next island in their direction, Home and End the first and last member. Enter and
 /// Space activate a member. +, - and 0 zoom. The mouse wheel zooms at the mouse pointer. Dragging moves a zoomed map.
@@ -93,7 +91,7 @@ private:
     void scrollToMember(int index);
     void activateCurrent();
     void select(int index);
-    void showCard();
+    void updateToolTip();
     void paintNothing(QPainter &painter, const MapFrame &frame) const;
     void paintAge(QPainter &painter, const MapFrame &frame) const;
 
@@ -111,7 +109,6 @@ private:
     QPointF m_pan;
     std::optional<QPointF> m_dragged; ///< Last position of the mouse while it drags the map.
 
-    MemberCard *m_card;
     QToolButton *m_zoomIn;
     QToolButton *m_zoomOut;
     QToolButton *m_fit;

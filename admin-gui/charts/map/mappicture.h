@@ -32,7 +32,7 @@ struct IslandPicture {
     bool leader = false;
     bool entry = false; ///< The console is connected to this member.
 
-    /// Nothing if there is no space for the label. The card of the member contains the same information.
+    /// Nothing if there is no space for the label. The tool tip of the member contains the same information.
     std::optional<QRectF> label{};
     QString name{};
     QString status{}; ///< Text below the name. May be empty.
