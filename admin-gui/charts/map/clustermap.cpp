@@ -16,6 +16,7 @@
 #include <QNativeGestureEvent>
 #include <QPainter>
 #include <QStyle>
+#include <QTextDocument>
 #include <QToolButton>
 #include <QVariantAnimation>
 
@@ -459,7 +460,8 @@ void ClusterMap::updateToolTip()
         //: Of a member: when it last compared its data with another member's. %1: "3.2 s ago" or "unknown".
         lines << tr("Compared: %1").arg(MemberTexts::comparedAgo(member.comparedAgoS));
     lines << tr("Clock offset: %1").arg(MemberTexts::clockOffset(member.clockOffsetMs));
-    setToolTip(lines.join(u'\n'));
+    const QString text = lines.join(u'\n');
+    setToolTip(Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text) : text);
 }
 
 void ClusterMap::paintEvent(QPaintEvent *)

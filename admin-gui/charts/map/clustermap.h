@@ -17,7 +17,7 @@ namespace nesoi
 {
 
 /// A map of the cluster. Each member is an island. Its colour shows phi, its outline and a text show its state, and the
-/// leader has a crown. Links connect the member that the console uses with all others, and show which of them lag. A
+/// leader has a crown. Links lead from the middle to each member, and show which of them lag. A
 /// tool tip shows details of the member under the mouse.
 ///
 /// Keys: the arrow keys select the next island in their direction, Home and End the first and last member. Enter and

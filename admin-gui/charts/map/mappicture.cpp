@@ -174,7 +174,8 @@ private:
         QStringList status;
         if (member.state != MemberStatus::State::Alive)
             status << MemberTexts::state(member.state);
-        status << MemberTexts::roles(member, m_cluster);
+        if (m_isRing) // In rows, the crown and the badge must suffice, or the label would not fit.
+            status << MemberTexts::roles(member, m_cluster);
         if (withLag && member.state == MemberStatus::State::Alive && m_cluster.mayLag(member))
             status << MemberTexts::freshness(member, m_cluster.comparisonOf(member), m_frame.locale);
         return status.join(u" · "_s);
@@ -184,7 +185,10 @@ private:
     void addLinks()
     {
         const auto entry = std::ranges::find_if(m_picture.islands, &IslandPicture::entry);
-        if (entry == m_picture.islands.end())
+        // A few members in rows have little space, so a link would seem to belong to the islands that it crosses.
+        const bool wouldCross
+            = !m_isRing && m_picture.islands.size() > 3 && m_picture.islands.size() <= maxLabelledLinks;
+        if (entry == m_picture.islands.end() || wouldCross)
             return;
         QPointF middle;
         for (const IslandPicture &island : std::as_const(m_picture.islands))

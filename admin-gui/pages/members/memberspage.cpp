@@ -133,7 +133,7 @@ void MembersPage::createLayout()
     }
 
     auto *notice = new RightsNotice(m_context.client, "/metrics", this);
-    QLayout *head = boxRow(12, {{boxColumn(4, {m_title, m_hint, m_voters}), 2}, {notice, 1}});
+    QLayout *head = boxRow(20, {m_title, {boxColumn(2, {m_hint, m_voters}), 2}, {notice, 1}});
     boxColumn(10, {head, {m_map, 1}, {m_table, 1}, m_detail}, this)->setContentsMargins(20, 16, 20, 16);
     onEvents(*this, {QEvent::FocusIn}, [this] { m_table->setFocus(); });
 }
@@ -227,7 +227,8 @@ void MembersPage::showProblems()
 {
     QStringList lines;
     for (const AttentionEntry &entry : StatusWatch::of(m_context.client).report().entries) {
-        if (!m_selectedId.isEmpty() && entry.member() == m_selectedId) {
+        // The entry of a node that is dead or has left also says what to do about its vote.
+        if (!m_selectedId.isEmpty() && entry.member() == m_selectedId && entry.type != StatusType::VoterAbsent) {
             const StatusTexts::Description description = StatusTexts::describe(entry);
             lines << description.summary + u' ' + description.nextStep;
         }
