@@ -32,7 +32,7 @@ HandOverDialog::HandOverDialog(const PageContext &context, const MemberStatus &v
             m_successor->addItem(member.address, member.id);
     }
     addField(m_successor, tr("New voter"),
-             tr("The other voters keep their votes. A majority of them must be running."));
+             tr("The other voters keep their votes. Checking that they are running takes a few seconds."));
     hideReason();
     QPushButton *handOver = addButton(u"handOver"_s);
     handOver->setText(tr("&Hand Over Vote"));
@@ -45,7 +45,8 @@ HandOverDialog::HandOverDialog(const PageContext &context, const MemberStatus &v
 
 void HandOverDialog::begin()
 {
-    stop(tr("Checking that the voters are running…"));
+    stop({});
+    setCursor(Qt::BusyCursor);
     m_successor->setEnabled(false);
     m_heartbeats.clear();
     m_patience.setRemainingTime(10s);
@@ -87,6 +88,7 @@ void HandOverDialog::confirmVoters(const ClusterStatus &status)
 void HandOverDialog::stop(const QString &problem)
 {
     disconnect(m_confirming);
+    unsetCursor();
     m_successor->setEnabled(true);
     showProblem(problem);
 }
