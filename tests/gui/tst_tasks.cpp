@@ -15,6 +15,7 @@
 #include "filedrop.h"
 #include "keyedconsole.h"
 #include "keyfile.h"
+#include "models/membermodel.h"
 #include "needs.h"
 #include "pages/applications/applicationlist.h"
 #include "pages/applications/rolloutview.h"
@@ -135,6 +136,7 @@ private Q_SLOTS:
     void replaceAHostNameEverywhereAndUndoIt();
     void makeAnApplicationFromAYamlFile();
     void removeADeadNode();
+    void tellAPartitionFromDeadNodes();
     void findOutWhyAWebHookFails();
     void undoTheCauseOfAnOutage();
     void undoACrashAndKeepALaterChange();
@@ -254,6 +256,67 @@ void TasksTest::removeADeadNode()
     QVERIFY(waitFor(
         [&] { return RestClient(second.port()).get("/cluster", adminField(fixture.key)).body.contains(R"("left")"); }));
     QVERIFY(waitFor([&] { return !button(window, u"removeNode"_s); }));
+}
+
+void TasksTest::tellAPartitionFromDeadNodes()
+{
+    KeyedConsole fixture;
+    NodeProcess second;
+    NodeProcess apart;
+    QVERIFY(fixture.key.create() && fixture.keyed.start(clusterOptions({}, fixture.key.options())));
+    for (NodeProcess *node : {&second, &apart})
+        QVERIFY(node->start(clusterOptions({&fixture.keyed}, fixture.key.options())));
+    QVERIFY(fixture.signIn(R"({"/": "write"})") && fixture.waitForMembers(3));
+    const ClusterStatus &cluster = fixture.console().client().status();
+    const QByteArray ids
+        = cluster.members[0].id + R"(", ")" + cluster.members[1].id + R"(", ")" + cluster.members[2].id;
+    QVERIFY(waitFor([&] { return fixture.write("/cluster/voters", R"({"voters": [")" + ids + R"("]})"); }));
+    QTRY_VERIFY(cluster.voters.value_or(QByteArrayList()).size() == 3 && !cluster.areVotersChanging);
+    QVERIFY(waitFor([&] { return fixture.write("/app/shop?copies=3", applicationBody("shop")); }));
+    MainWindow &window = fixture.window();
+    const auto &problems = *window.findChild<StatusList *>();
+    const auto overview = [&problems] {
+        QStringList texts;
+        for (int row = 0; row < problems.entries().size(); ++row)
+            texts << problems.model()->index(row, 0).data(Qt::ToolTipRole).toString();
+        return texts;
+    };
+    const QString port = QString::number(apart.port());
+    apart.kill();
+    const ReservedPort reserved(port.toUShort());
+    QTRY_COMPARE(overview().filter(u"The node is dead."_s).size(), 1);
+
+    // With another cluster key, the node still responds to the console, but not to the other nodes.
+    KeyFile otherKey;
+    QVERIFY(otherKey.create() && apart.start(clusterOptions({}, otherKey.options() << u"--port"_s << port)));
+    QTRY_COMPARE(overview().filter(u"The node is running, but cut off."_s).size(), 1);
+    QVERIFY(overview().filter(u"vote"_s).isEmpty());
+    fixture.picture(u"task-partition-overview"_s);
+    User user(window);
+    user.openPage(pageId::members);
+    const auto &table = *window.findChild<QTableView *>(u"nodes"_s);
+    const auto find = [&table](int column, const QString &text) {
+        return table.model()->match(table.model()->index(0, column), Qt::DisplayRole, text, -1, Qt::MatchContains);
+    };
+    QCOMPARE(find(MemberModel::Status, u"running, but cut off"_s).size(), 1);
+    user.click(*table.viewport(), table.visualRect(find(MemberModel::Address, u':' + port).value(0)).center());
+    QVERIFY(showsText(window, u"running, but cut off · voter"_s) && !button(window, u"removeNode"_s));
+    fixture.picture(u"task-partition-majority"_s);
+
+    QVERIFY(user.click(u"connectHere"_s));
+    QTRY_COMPARE(find(MemberModel::Status, u"running, but out of reach"_s).size(), 2);
+    QCOMPARE(find(MemberModel::Status, u"in a minority"_s).size(), 1);
+    QCOMPARE(find(MemberModel::Lag, u"lag unknown"_s).size(), 3);
+    QVERIFY(find(MemberModel::Role, u"leader"_s).isEmpty() && !button(window, u"handOverVote"_s));
+    QTRY_COMPARE(overview().filter(u"the connected node cannot reach it"_s).size(), 2);
+    QCOMPARE(problems.entries().first().type, StatusType::NodeCutOff);
+    QVERIFY(overview().filter(QRegularExpression(u"vote|remove|dead"_s)).isEmpty());
+    fixture.picture(u"task-partition-minority"_s);
+    window.resize(800, 600);
+    fixture.picture(u"task-partition-small"_s);
+
+    second.kill();
+    QTRY_COMPARE(find(MemberModel::Status, u"dead"_s).size(), 1);
 }
 
 void TasksTest::findOutWhyAWebHookFails()
