@@ -25,6 +25,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QTemporaryFile>
 #include <QTreeView>
 #include <QtTest>
 
@@ -94,6 +95,8 @@ private Q_SLOTS:
     void revertLeadsToTheRefusedChange();
     void overwrittenChangeLeadsToItsVersionAndCanBeAcknowledged();
     void minorityGetsNoAdviceAboutVotes();
+    void lostSiteRanksAboveOtherWarnings();
+    void blamesOnlyAChangeAfterAVersionThatHasServed();
     void brokenLinksNameBothEnds();
     void linksClearOldFilters();
     void warnsOfFailingBackups();
@@ -223,6 +226,7 @@ void OverviewPageTest::overwrittenChangeLeadsToItsVersionAndCanBeAcknowledged()
     QTRY_VERIFY(rowOf(list, "change-overwritten") >= 0);
     const int row = static_cast<int>(rowOf(list, "change-overwritten"));
     QVERIFY(StatusTexts::describe(list.entries().at(row)).summary.startsWith(u"A change was overwritten"));
+    QCOMPARE(list.entries().at(row).severity, StatusSeverity::Warning);
     QCOMPARE(placeOfEntry(list.entries().at(row)), placeOfChange("/app/shop", parseTime(lost.toLatin1()).value_or(-1)));
     list.setCurrentIndex(list.model()->index(row, 0));
     QTest::keyClick(&list, Qt::Key_Delete);
@@ -244,6 +248,60 @@ void OverviewPageTest::minorityGetsNoAdviceAboutVotes()
     QCOMPARE(adviceWith("no-leader").filter(u"vote"_s).size(), 3);
     QCOMPARE(adviceWith("cut-off").filter(u"sees no majority"_s).size(), 3);
     QVERIFY(adviceWith("cut-off").filter(u"vote"_s).isEmpty());
+}
+
+void OverviewPageTest::lostSiteRanksAboveOtherWarnings()
+{
+    NodeProcess node;
+    QVERIFY(node.start());
+    const auto put = [&node](const QByteArray &service, const QByteArray &name, const QByteArray &ttl) {
+        const QByteArray further = R"(, "labels": [")" + name.first(2) + R"("], "ttl": )" + ttl;
+        return RestClient(node.port()).put("/srv/" + service + '/' + name, hostBody(name, further)).status / 100 == 2;
+    };
+    QVERIFY(put("mail", "eu1", "600") && put("mail", "eu2", "0.2"));
+    QVERIFY(put("shop", "eu1", "600") && put("shop", "us1", "0.2") && put("shop", "us2", "0.2"));
+    Shown shown(node.port());
+    const auto &list = shown.part<StatusList>();
+    const auto summary = [&list](int row) { return StatusTexts::describe(list.entries().value(row)).summary; };
+    QTRY_VERIFY(summary(0).startsWith(u"Site us has no live instance. 2 of 3 host"_s));
+    QVERIFY(summary(1).startsWith(u"1 of 2 host"_s));
+    takePicture(shown.page(), u"overview-lost-site"_s);
+    QVERIFY(put("shop", "us1", "600"));
+    QTRY_VERIFY(!summary(0).contains(u"Site"_s) && !summary(1).contains(u"Site"_s));
+}
+
+void OverviewPageTest::blamesOnlyAChangeAfterAVersionThatHasServed()
+{
+    for (const bool hasServed : {true, false}) {
+        NodeProcess node;
+        QVERIFY(node.start());
+        RestClient rest(node.port());
+        std::optional<QTemporaryFile> database(std::in_place);
+        QVERIFY(database->open() && rest.put("/app/shop/config?format=yaml", "max: 20").status == 201);
+        if (!hasServed)
+            QCOMPARE(rest.put("/app/shop/config?format=yaml", "max: 30").status, 200);
+        const RunningInstance instance(
+            node.port(), u"web1"_s, {u"--check-command"_s, u"test -e "_s + database->fileName(), u"--ttl"_s, u"2"_s});
+        const auto serves = [&rest] {
+            const QByteArray instances = rest.get("/instances?path=/srv/shop").body;
+            return instances.contains(R"("serving")") && instances.contains(R"("status": "current")");
+        };
+        QVERIFY(waitFor(serves));
+        if (hasServed)
+            QVERIFY(rest.put("/app/shop/config?format=yaml", "max: 30").status == 200 && waitFor(serves));
+        database.reset();
+        QTRY_VERIFY(rest.get("/status").body.contains("service-unhealthy"));
+
+        Shown shown(node.port());
+        const auto &list = shown.part<StatusList>();
+        const auto cause = [&list] { return AttentionEntry(list.entries().value(0).cause()); };
+        QTRY_VERIFY(cause().details.contains(u"first_host_at"));
+        QCOMPARE(StatusTexts::describe(cause()).summary.contains(
+                     QRegularExpression(u"/app/shop was changed (just now|.* ago)"_s)),
+                 hasServed);
+        QCOMPARE(placeOfEntry(cause()).page, hasServed ? pageId::changes : pageId::services);
+        QCOMPARE(StatusWatch::of(shown.client()).report().workingVersionOf("/app/shop") > 0, hasServed);
+    }
 }
 
 void OverviewPageTest::brokenLinksNameBothEnds()
