@@ -180,7 +180,8 @@ void withdrawUndo(const PlanTarget &target, const ResourcePath &application);
 /// Posts a banner with the warnings of the node about the last write. If there are none, removes the previous banner.
 void reportWarnings(const PlanTarget &target, const QStringList &warnings);
 
-/// Brings back what was there before these changes. Resources that have been changed since stay as they are.
+/// Brings back what was there before these changes. If a resource has been changed since, the later changes stay. It
+/// is refused if they have touched the same keys, or if the change is not given by its ETags.
 [[nodiscard]] Plan undoPlan(const QList<UndoableChange> &changes);
 /// The same for one change. If the status suspects its application of a problem, this also undoes later changes, and
 /// needs no instance to try it during an outage. If the status names an earlier version that works, it returns to that.
@@ -189,6 +190,8 @@ void reportWarnings(const PlanTarget &target, const QStringList &warnings);
 [[nodiscard]] Plan workingVersionPlan(const ResourcePath &application, const AttentionReport &status);
 /// Brings back a version from the history, also of a deleted resource. version: its ETag.
 [[nodiscard]] Plan restorePlan(const ResourcePath &path, const QByteArray &version);
+/// Applies a change that was overwritten to the stored version, whose other changes stay. It needs the ETags.
+[[nodiscard]] Plan applyAgainPlan(const UndoableChange &change);
 /// Writes one text. seen: the version that the user has edited; without an ETag, the resource is created.
 [[nodiscard]] Plan writePlan(const ResourcePath &path, const QByteArray &text, const ResourceSnapshot &seen);
 /// Deletes resources of one kind. Hosts that have expired are kept if they come back.

@@ -8,6 +8,8 @@
 #include "client/jobs/resourcetexts.h"
 #include "client/transport/timeparser.h"
 #include "common/files/formats/format.h"
+#include "editing/plan/planeffects.h"
+#include "editor/text/changeset.h"
 #include "store/entitytag.h"
 
 #include <QCoreApplication>
@@ -43,7 +45,7 @@ void bringBack(const PlanStep &step, const QByteArray &version, const QByteArray
         step.warn(Planners::tr("The token gets a new secret, which is shown only once."));
     if (!text.isNull())
         return step.write(text);
-    if (step.now().etag.isEmpty() && step.path().kind() == ResourceKind::Hook)
+    if (step.now().etag.isEmpty() && isHookKind(step.path().kind()))
         step.warn(Planners::tr(
             "If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards."));
     step.readEarlier(version, [step](const QByteArray &earlier) { step.write(earlier); });
@@ -66,10 +68,56 @@ void bringBackWorking(const PlanStep &step, qint64 working)
     });
 }
 
+/// Writes the stored version with only those changes that lead from one text to another.
+/// conflict: the refusal if the stored version has a third value for their keys, which stand for %1.
+void replayTexts(const PlanStep &step, const QByteArray &from, const QByteArray &to, const QString &conflict)
+{
+    const auto identity = [](const ChangeSet::Change &one) { return QStringList{one.key, one.before, one.after}; };
+    const ChangeSet wanted(step.path(), from, to, step.item(step.index()).schema);
+    ChangeSet all(step.path(), step.now().text, to, wanted.schemaText());
+    // Lines have no key. If equal ones have changed elsewhere, it is not known which of them are meant.
+    QHash<QStringList, int> surplus;
+    for (const ChangeSet::Change &change : wanted.changes())
+        --surplus[identity(change)];
+    for (qsizetype i = 0; i < all.changes().size(); ++i) {
+        const auto found = surplus.find(identity(all.changes().at(i)));
+        all.setChosen(i, found != surplus.end());
+        if (found != surplus.end())
+            ++*found;
+    }
+    QStringList touched;
+    for (const ChangeSet::Change &change : wanted.changes()) {
+        if (step.now().text != to && surplus[identity(change)] != 0)
+            touched << change.label;
+    }
+    if (!touched.isEmpty())
+        step.refuse(conflict.arg(joinFirst(touched, u", "_s, 5)));
+    else if (const auto text = all.result())
+        step.write(*text);
+    else
+        step.refuse(Planners::tr("This change does not fit the stored version. Edit that version instead."));
+}
+
+/// Returns whether the change has replaced one known version by another, and the resource still exists.
+bool canReplay(const PlanStep &step, const UndoableChange &change)
+{
+    return change.existed && !change.etag.isEmpty() && !change.before.isEmpty() && !step.now().etag.isEmpty();
+}
+
+void replayVersions(const PlanStep &step, const QByteArray &from, const QByteArray &to, const QString &conflict)
+{
+    step.readEarlier(from, [=](const QByteArray &fromText) {
+        step.readEarlier(to, [=](const QByteArray &toText) { replayTexts(step, fromText, toText, conflict); });
+    });
+}
+
 void decideUndo(const PlanStep &step, const UndoableChange &change)
 {
     const auto undoIf = [step, change](bool isAsWritten) {
-        if (!isAsWritten)
+        if (!isAsWritten && canReplay(step, change))
+            replayVersions(step, change.etag, change.before,
+                           Planners::tr("A later change has also changed %1. Undo that change first."));
+        else if (!isAsWritten)
             step.refuse(Planners::tr("This resource has been changed in the meantime."));
         else if (!change.existed)
             step.remove();
@@ -164,6 +212,7 @@ QStringList deletionNotes(const QList<ResourcePath> &paths, const Catalog &catal
     case ResourceKind::Token:
         return {Planners::tr("Its users lose access at once. A new token with the same name gets a different secret.")};
     case ResourceKind::Hook:
+    case ResourceKind::PrefixHook:
         return {Planners::tr("Its receiver will no longer be notified.")};
     default:
         return {};
@@ -186,7 +235,7 @@ void decideRename(const PlanStep &step, const PlanItem &partner, bool isNew)
         step.write(step.now().text);
     else if (text.isNull())
         step.refuse(Planners::tr("It has been deleted."));
-    else if (old.path.kind() == ResourceKind::Hook && hasHiddenSecret(text))
+    else if (isHookKind(old.path.kind()) && hasHiddenSecret(text))
         step.refuse(Planners::tr("This web-hook has a secret, which nodes never show. Create the new web-hook "
                                  "yourself, and enter the secret there."));
     else if (!isNew && partner.isDone() && partner.text != renamed)
@@ -250,6 +299,26 @@ Plan restorePlan(const ResourcePath &path, const QByteArray &version)
             .doneText = [name](int) { return Planners::tr("%1 was restored").arg(name); },
             .paths = {path},
             .decide = [version](const PlanStep &step) { bringBack(step, version); }};
+}
+
+Plan applyAgainPlan(const UndoableChange &change)
+{
+    Plan plan = restorePlan(change.path, change.etag);
+    //: %1: path of a resource.
+    plan.title = Planners::tr("Apply the change of %1 again").arg(QString::fromLatin1(change.path.text()));
+    plan.doneText = {};
+    plan.decide = [change](const PlanStep &step) {
+        if (change.etag.isEmpty())
+            return step.remove();
+        if (canReplay(step, change))
+            return replayVersions(
+                step, change.before, change.etag,
+                Planners::tr("Another change has also changed %1. Use “Merge…” on the page “Changes”."));
+        if (!step.now().etag.isEmpty())
+            step.warn(Planners::tr("This also undoes later changes. Clear the boxes of those that should stay."));
+        bringBack(step, change.etag);
+    };
+    return plan;
 }
 
 Plan writePlan(const ResourcePath &path, const QByteArray &text, const ResourceSnapshot &seen)
