@@ -6,9 +6,12 @@
 #include "common/files/differences/changedkeys.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/shortening.h"
+#include "shell/look/symbol.h"
+#include "shell/look/theme.h"
 
 #include <QHeaderView>
 #include <QLocale>
+#include <QMetaMethod>
 #include <QScrollBar>
 
 #include <algorithm>
@@ -33,6 +36,27 @@ bool isMadeByHost(const ShownVersion &version)
     return version.path.kind() == ResourcePath::Kind::Host && version.reason.isEmpty();
 }
 
+/// Shows an overwritten change as a warning.
+class VersionDelegate : public ShorteningDelegate
+{
+public:
+    using ShorteningDelegate::ShorteningDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        ShorteningDelegate::initStyleOption(option, index);
+        if (index.column() != VersionModel::What || !index.data(TableModel::StateRole).toBool())
+            return;
+        const QColor colour = Theme::current().warning;
+        option->icon = symbol(u"warning"_s, colour);
+        option->features |= QStyleOptionViewItem::HasDecoration;
+        option->decorationSize = QSize(16, 16);
+        option->font.setBold(true);
+        option->palette.setColor(QPalette::Text, colour);
+    }
+};
+
 } // namespace
 
 VersionList::VersionList(ClusterClient &client, QWidget *parent)
@@ -45,7 +69,7 @@ VersionList::VersionList(ClusterClient &client, QWidget *parent)
     setModel(m_rows);
     setRootIsDecorated(false);
     setUniformRowHeights(true);
-    setItemDelegate(new ShorteningDelegate(this));
+    setItemDelegate(new VersionDelegate(this));
     setAllColumnsShowFocus(true);
     setSelectionMode(ExtendedSelection);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -339,6 +363,9 @@ void VersionList::addPage(const QByteArray &before, const QList<ShownVersion> &p
 {
     // Rows stay where they are, unless the user looks at the newest ones.
     const QPersistentModelIndex top = verticalScrollBar()->value() > 0 ? indexAt({0, 0}) : QModelIndex();
+    // If a view shows the selected change, its row stays in sight.
+    const bool keepsCurrent = isSignalConnected(QMetaMethod::fromSignal(&VersionList::selectionRead))
+        && visualRect(currentIndex()).intersects(viewport()->rect());
     const QByteArray gap = m_versions->addPage(before, page, hasMore);
     m_isRead = true;
     if (before == m_gap) {
@@ -348,6 +375,8 @@ void VersionList::addPage(const QByteArray &before, const QList<ShownVersion> &p
     }
     if (top.isValid())
         scrollTo(top, PositionAtTop);
+    else if (keepsCurrent)
+        scrollTo(currentIndex());
     if (!selectionModel()->hasSelection() && m_rows->rowCount() > 0)
         setCurrentIndex(m_rows->index(0, 0));
     else

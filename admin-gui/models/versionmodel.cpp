@@ -14,6 +14,7 @@
 #include <QJsonObject>
 
 #include <algorithm>
+#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -28,8 +29,7 @@ std::optional<ShownRollout> parseShownRollout(const QJsonValue &value)
     if (!value.isObject())
         return std::nullopt;
     return ShownRollout{value["state"_L1].toString(), value["base_tag"_L1].toString().toLatin1(),
-                        parseHostFailure(value["failure"_L1].toObject()), value["rejected_by"_L1].toString(),
-                        value["detail"_L1].toString()};
+                        parseHostFailure(value["failure"_L1].toObject()), value["detail"_L1].toString()};
 }
 
 QString shownRolloutText(const ShownRollout &rollout)
@@ -86,10 +86,20 @@ std::optional<ShownVersion> parseVersion(const QJsonObject &object)
                         parseTime(object["reverted_at"_L1].toString().toLatin1()).value_or(change->updatedAt)};
 }
 
-/// Returns who has done what the row says.
-QString versionActorText(const ShownVersion &version)
+bool isRejection(const ShownVersion &version)
 {
-    return version.rollout && version.rollout->state == u"rejected" ? version.rollout->rejectedBy : version.by;
+    return version.rollout && version.rollout->state == u"rejected";
+}
+
+QString versionResourceText(const ShownVersion &version)
+{
+    return QString::fromLatin1((version.rollout ? version.path.subject() : version.path).text());
+}
+
+QString versionTimeText(const ShownVersion &version)
+{
+    //: When a proposal was rejected. Only the time of the proposal is known, which is %1.
+    return (isRejection(version) ? VersionModel::tr("after %1") : u"%1"_s).arg(shortTimeText(version.writtenAt));
 }
 
 QString changeKindText(const ChangeEvent &change)
@@ -128,8 +138,15 @@ std::optional<QList<ShownVersion>> parseVersions(const QByteArray &json)
     QList<ShownVersion> versions;
     const QJsonArray array = document.array();
     for (const auto &value : array) {
-        if (auto version = parseVersion(value.toObject()))
-            versions << *std::move(version);
+        auto version = parseVersion(value.toObject());
+        if (!version)
+            continue;
+        if (isRejection(*version)) {
+            ShownRollout &rollout = *version->rollout;
+            rollout.proposedBy = std::exchange(version->by, value["rollout"_L1]["rejected_by"_L1].toString());
+            rollout.proposalReason = std::exchange(version->reason, std::exchange(rollout.detail, {}));
+        }
+        versions << *std::move(version);
     }
     return versions;
 }
@@ -137,32 +154,37 @@ std::optional<QList<ShownVersion>> parseVersions(const QByteArray &json)
 VersionModel::VersionModel(QObject *parent)
     : RowModel(parent)
 {
-    const auto resource = [](const ShownVersion &row) {
-        return QString::fromLatin1((row.rollout ? row.path.subject() : row.path).text());
-    };
-    addColumn({QT_TR_NOOP("Time"), [](const ShownVersion &row) { return shortTimeText(row.writtenAt); },
-               &ShownVersion::updatedAt, [](const ShownVersion &row) { return timeText(row.writtenAt); }});
-    addColumn({QT_TR_NOOP("Resource"), resource});
+    addColumn({QT_TR_NOOP("Time"), versionTimeText, &ShownVersion::updatedAt,
+               [](const ShownVersion &row) { return isRejection(row) ? causeText(row) : timeText(row.writtenAt); }});
+    addColumn({QT_TR_NOOP("Resource"), versionResourceText});
     addColumn({QT_TR_NOOP("Change"), changeText});
-    const auto author = [](const ShownVersion &row) {
-        //: %1: name of a user.
-        return versionActorText(row) == row.by ? row.by : tr("Proposed by %1").arg(row.by);
-    };
     //: Title of a column: who made a change.
-    addColumn({.title = QT_TR_NOOP("By"), .text = versionActorText, .toolTip = author});
+    addColumn({QT_TR_NOOP("By"), &ShownVersion::by});
     addColumn({QT_TR_NOOP("Changed keys"), versionKeysText});
     //: Title of a column: why a change was made.
     addColumn({QT_TR_NOOP("Reason"), &ShownVersion::reason});
     //: Title of a column: the short name of a version of a resource, such as 3f9c2ab.
     addColumn({QT_TR_NOOP("Version"), [](const ShownVersion &row) { return versionNameText(row.updatedAt); }});
     setRole(PathRole, [](const ShownVersion &row) { return row.path.text(); });
+    setRole(StateRole, &ShownVersion::isOverwritten);
+}
+
+QString VersionModel::titleText(const ShownVersion &version)
+{
+    QStringList parts{versionResourceText(version), version.by, versionTimeText(version)};
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
 }
 
 QString VersionModel::causeText(const ShownVersion &version)
 {
     const ShownRollout rollout = version.rollout.value_or(ShownRollout());
     const QString host = QString::fromStdString(rollout.failure.blamedPath());
-    QStringList parts{host, instanceFailureText(rollout.failure), rollout.rejectedBy, rollout.detail};
+    QStringList parts{host, instanceFailureText(rollout.failure), rollout.detail};
+    if (isRejection(version))
+        //: %1: name of a user. %2: a date and a time.
+        parts = {tr("Proposed by %1 on %2").arg(rollout.proposedBy, shortTimeText(version.writtenAt)),
+                 rollout.proposalReason};
     parts.removeAll(QString());
     return parts.join(u": "_s);
 }
@@ -223,7 +245,7 @@ bool VersionModel::matches(int row, QByteArrayView folded) const
 {
     const ShownVersion &version = m_rows.at(row);
     return containsFolded(version.path.text(), folded) || containsFolded(version.by.toUtf8(), folded)
-        || containsFolded(versionActorText(version).toUtf8(), folded)
+        || (version.rollout && containsFolded(version.rollout->proposedBy.toUtf8(), folded))
         || version.reason.toLower().toUtf8().contains(folded) || versionNameText(version.updatedAt).toLatin1() == folded
         || version.keys.join(u' ').toLower().toUtf8().contains(folded);
 }

@@ -21,8 +21,10 @@ struct ShownRollout {
     QString state{}; ///< Such as "taken-back".
     QByteArray base{}; ///< ETag of the version of the application that it replaces.
     RolloutHost failure{};
-    QString rejectedBy{};
-    QString detail{}; ///< Why a proposal was rejected, or has failed.
+    QString detail{}; ///< Why a proposal has failed.
+    // The author and the reason of a rejected row are those of the rejection. These are those of its proposal.
+    QString proposedBy{};
+    QString proposalReason{};
 
     [[nodiscard]] bool isInProgress() const { return isStateInProgress(state.toStdString()); }
     bool operator==(const ShownRollout &) const = default;
@@ -62,7 +64,7 @@ struct ShownVersion : ChangeEvent {
 /// Parses the response to GET /history. Returns nothing if it is invalid.
 [[nodiscard]] std::optional<QList<ShownVersion>> parseVersions(const QByteArray &json);
 
-/// Versions of resources, the newest first.
+/// Versions of resources, the newest first. StateRole says whether a change was overwritten.
 class VersionModel : public RowModel<ShownVersion>
 {
     Q_OBJECT
@@ -89,7 +91,9 @@ public:
 
     /// Searches the path, the author, the keys, the reason and the name of the version.
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
-    /// Returns why a rollout has failed or was rejected; otherwise an empty text.
+    /// Returns the resource, the author and the time, as a title for the difference.
+    [[nodiscard]] static QString titleText(const ShownVersion &version);
+    /// Returns why a rollout has failed, or what was rejected; otherwise an empty text.
     [[nodiscard]] static QString causeText(const ShownVersion &version);
 
 private:

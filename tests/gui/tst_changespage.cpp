@@ -120,6 +120,10 @@ private Q_SLOTS:
     void aDeletedResourceIsRestored();
     void severalChangesAreUndone();
     void undoSaysThatItSkipsAnOlderChange();
+    void oneChangeIsUndoneAndLaterOnesStay_data();
+    void oneChangeIsUndoneAndLaterOnesStay();
+    void anOverwrittenChangeIsAppliedAgain();
+    void theSelectedChangeIsNamedAndStaysInSight();
     void changesAreFiltered();
     void aPausedListStaysAsItIs();
     void manyChangesAtOnceAreAllListed();
@@ -242,6 +246,92 @@ void ChangesPageTest::undoSaysThatItSkipsAnOlderChange()
     QVERIFY(review.text().contains("will not be undone"_L1));
     QVERIFY(review.send());
     QCOMPARE(fixture.config(), "2"_ba);
+}
+
+void ChangesPageTest::oneChangeIsUndoneAndLaterOnesStay_data()
+{
+    QTest::addColumn<QByteArray>("format");
+    QTest::addColumn<QByteArrayList>("files"); // Before, with the change, and now.
+    QTest::addColumn<QByteArray>("expected"); // The file, or the end of the refusal.
+    const auto add = [](const char *name, const QByteArray &format, const QByteArrayList &files,
+                        const QByteArray &expected) { QTest::newRow(name) << format << files << expected; };
+    add("neighbours", "yaml",
+        {"log: info # usual\nport: 1\n", "log: debug\nport: 1\nx: 1\n", "log: debug\nport: 2 # new\nx: 1\n"},
+        "log: info # usual\nport: 2 # new\n");
+    add("one line", "json", {R"({"a": 1, "b": 1})", R"({"a": 2, "b": 1})", R"({"a": 2, "b": 3})"},
+        R"({"a": 1, "b": 3})");
+    add("text", "text", {"a\nb\nc\n", "a\nb\nC\n", "new\na\nb\nC\n"}, "new\na\nb\nc\n");
+    add("same key", "yaml", {"log: info\n", "log: debug\n", "log: trace\n"}, "has also changed log.");
+    add("equal lines", "text", {"a\nb\n", "a\nx\nb\n", "a\nx\nb\nx\n"}, "has also changed Line 2.");
+}
+
+void ChangesPageTest::oneChangeIsUndoneAndLaterOnesStay()
+{
+    QFETCH(const QByteArray, format);
+    QFETCH(const QByteArrayList, files);
+    QFETCH(const QByteArray, expected);
+    Fixture fixture;
+    QVERIFY(fixture.start());
+    for (const QByteArray &file : files)
+        fixture.rest().put("/app/shop/config?format=" + format, file);
+    fixture.reopen();
+    QVERIFY(fixture.waitForRows(3));
+    fixture.select(1);
+    QVERIFY(click(*fixture.page, u"undoChanges"_s));
+    const PlanReview review(fixture.window);
+    if (expected.startsWith("has also")) {
+        QVERIFY2(review.text().contains(QString::fromUtf8(expected)), qPrintable(review.text()));
+        QVERIFY(!review.canSend());
+        return;
+    }
+    QVERIFY2(review.canSend(), qPrintable(review.text()));
+    QVERIFY(review.send());
+    QCOMPARE(fixture.rest().get("/app/shop/config").body, expected);
+}
+
+void ChangesPageTest::anOverwrittenChangeIsAppliedAgain()
+{
+    NodeProcess loser;
+    Fixture fixture;
+    QVERIFY(fixture.start(clusterOptions()) && loser.start(clusterOptions({&fixture.node})));
+    const QByteArray target = "/app/shop/config?format=yaml";
+    fixture.rest().put(target, "log: info\nport: 1\n");
+    QTRY_COMPARE(RestClient(loser.port()).get("/app/shop").status, 200);
+    QCOMPARE(fixture.node.terminate(), 0);
+    QCOMPARE(RestClient(loser.port()).put(target, "log: debug\nport: 1\n").status, 200);
+    QCOMPARE(loser.terminate(), 0);
+    QVERIFY(fixture.node.start(clusterOptions()));
+    QVERIFY(waitFor([&] { return RestClient(fixture.node.port()).put(target, "log: info\nport: 2\n").status == 200; }));
+    QVERIFY(loser.start(clusterOptions({&fixture.node})));
+    QTRY_VERIFY(RestClient(fixture.node.port()).get("/history").body.contains("overwritten"));
+    fixture.client.connectTo({fixture.address()});
+    QVERIFY(fixture.waitUntilRead());
+    fixture.reopen();
+    QTRY_COMPARE(fixture.cell(1, VersionModel::What), u"changed, but overwritten"_s);
+    fixture.select(1);
+    QVERIFY(fixture.waitForLabel(u"outcome"_s, u"has overwritten"_s));
+    QVERIFY(!button(*fixture.page, u"undoChanges"_s));
+    QTRY_COMPARE(fixture.page->diff().changeCount(), 1);
+    takePicture(fixture.window, u"changes-overwritten"_s);
+    fixture.window.resize(620, 560);
+    takePicture(fixture.window, u"changes-overwritten-small"_s);
+    QVERIFY(click(*fixture.page, u"applyAgain"_s));
+    QVERIFY(PlanReview(fixture.window).send());
+    QCOMPARE(RestClient(fixture.node.port()).get("/app/shop/config").body, "log: debug\nport: 2\n"_ba);
+}
+
+void ChangesPageTest::theSelectedChangeIsNamedAndStaysInSight()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.page->hide();
+    QVERIFY(fixture.importMany(40));
+    fixture.page->show();
+    QVERIFY(fixture.waitForRows(42));
+    const VersionList &list = fixture.page->versions();
+    QCOMPARE(list.currentIndex().row(), 40);
+    QVERIFY(list.viewport()->rect().contains(list.visualRect(list.currentIndex())));
+    QVERIFY(fixture.waitForLabel(u"selection"_s, u"/app/shop · 127.0.0.1 · "_s + fixture.cell(40, VersionModel::Time)));
 }
 
 void ChangesPageTest::changesAreFiltered()
@@ -566,6 +656,10 @@ void ChangesPageTest::aRejectionNamesWhoRejected()
     rest.post("/app/shop/rollout/reject?proposal=" + id, {}, QByteArray(adminField(key) + "Nesoi-Reason: no\r\n"));
     QTRY_COMPARE(fixture.cell(0, VersionModel::What), u"rollout rejected"_s);
     QCOMPARE(fixture.cell(0, VersionModel::By), u"admin"_s);
+    QCOMPARE(fixture.cell(0, VersionModel::Reason), u"no"_s);
+    QVERIFY(fixture.cell(0, VersionModel::Time).startsWith(u"after "));
+    QVERIFY(fixture.waitForLabel(u"outcome"_s, u"Proposed by olga on "_s));
+    takePicture(fixture.window, u"changes-rejected"_s);
 }
 
 void ChangesPageTest::maintenanceIsNamed()

@@ -79,6 +79,14 @@ QByteArray toTextLine(const ShownVersion &version)
         + (version.reason.isEmpty() ? ""_ba : ": "_ba.append(version.reason.simplified().toUtf8()));
 }
 
+UndoableChange asUndoable(const ShownVersion &version)
+{
+    return {.path = version.path,
+            .etag = version.kind == ShownVersion::Kind::Deleted ? QByteArray() : version.etag,
+            .existed = version.kind != ShownVersion::Kind::Created,
+            .before = version.replaces};
+}
+
 } // namespace
 
 ChangesPage::ChangesPage(PageContext context, QWidget *parent)
@@ -96,7 +104,9 @@ ChangesPage::ChangesPage(PageContext context, QWidget *parent)
     , m_hosts(named("showHosts", new QCheckBox(this)))
     , m_versions(new VersionList(m_context.client, this))
     , m_other(named("other", new QComboBox(this)))
+    , m_selection(named("selection", new Label(Label::Rank::Heading, this)))
     , m_outcome(named("outcome", new Label(Label::Rank::Hint, this)))
+    , m_applyAgain(named("applyAgain", new QPushButton(this)))
     , m_merge(named("merge", new QPushButton(this)))
     , m_restore(named("restore", new QPushButton(this)))
     , m_undo(named("undoChanges", new QPushButton(this)))
@@ -112,17 +122,20 @@ void ChangesPage::createLayout()
 {
     m_pause->setCheckable(true);
     m_versions->showRollouts();
+    onEvents(*this, {QEvent::Resize}, [this] { m_versions->setColumnHidden(VersionModel::Version, width() < 760); });
     m_other->addItems({{}, {}}); // In the order of Other.
 
     auto *list = new QWidget(this);
     boxColumn(4, {boxRow(12, {{m_summary, 1}, m_loadAll, m_hosts}), {m_versions, 1}}, list);
     auto *detail = new QWidget(this);
-    boxColumn(8, {boxRow(6, {m_other, {m_outcome, 1}, m_merge, m_restore, m_undo}), {m_diff, 1}}, detail);
+    m_selection->setWordWrap(true);
+    QLayout *buttons = boxRow(6, {m_other, freeSpace, m_applyAgain, m_merge, m_restore, m_undo});
+    boxColumn(6, {m_selection, m_outcome, buttons, {m_diff, 1}}, detail);
     auto *splitter = named("changes", new QSplitter(Qt::Vertical, this));
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(list);
     splitter->addWidget(detail);
-    splitter->setSizes({260, 340});
+    splitter->setSizes({240, 360});
     auto *head = boxColumn(4, {boxRow(8, {{m_title, 1}, m_compareTime, m_pause, m_export}), m_hint});
     boxColumn(10, {head, m_search, m_rights, {splitter, 1}}, this)->setContentsMargins(20, 16, 20, 16);
     forwardFocus(*this, *m_versions);
@@ -141,6 +154,7 @@ void ChangesPage::connectSignals()
     connect(m_versions, &VersionList::summaryChanged, this, &ChangesPage::showSummary);
     connect(m_versions, &VersionList::summaryChanged, this, &ChangesPage::selectWanted);
     connect(m_other, &QComboBox::currentIndexChanged, this, &ChangesPage::showDifference);
+    connect(m_applyAgain, &QPushButton::clicked, this, &ChangesPage::applyAgain);
     connect(m_merge, &QPushButton::clicked, this, &ChangesPage::merge);
     connect(m_restore, &QPushButton::clicked, this, [this] {
         const ShownVersion version = selectedChanges().first();
@@ -221,12 +235,35 @@ void ChangesPage::showState()
     const bool isOne = selected.size() == 1;
     const bool mayWrite = isOne && m_context.client.mayWrite(selected.first().path);
     m_other->setEnabled(isOne);
-    m_merge->setVisible(isOne && selected.first().isOverwritten);
+    const bool isLost = isOne && selected.first().isOverwritten;
+    m_applyAgain->setVisible(isLost);
+    m_applyAgain->setEnabled(mayWrite);
+    m_merge->setVisible(isLost);
     m_merge->setEnabled(mayWrite && !selected.first().replaces.isEmpty());
     m_restore->setEnabled(mayWrite && !selected.first().restorable().isEmpty());
-    m_undo->setEnabled(std::ranges::any_of(
-        selected, [this](const ShownVersion &version) { return m_context.client.mayWrite(version.path); }));
+    m_undo->setVisible(!isLost);
+    m_undo->setEnabled(std::ranges::any_of(selected, [this](const ShownVersion &version) {
+        return !version.isOverwritten && m_context.client.mayWrite(version.path);
+    }));
+    showSelection();
     showDifference();
+}
+
+void ChangesPage::showSelection()
+{
+    const QList<ShownVersion> rows = m_versions->selectedVersions();
+    const bool isOne = rows.size() == 1;
+    const bool isLost = isOne && rows.first().isOverwritten;
+    QStringList titles;
+    for (const ShownVersion &row : rows.size() <= 2 ? rows : QList<ShownVersion>())
+        titles << VersionModel::titleText(row);
+    m_selection->setText(rows.size() <= 2 ? titles.join(u'\n')
+                                          : tr("%Ln change(s) selected", nullptr, static_cast<int>(rows.size())));
+    m_outcome->setRank(isLost ? Label::Rank::Warning : Label::Rank::Hint);
+    if (isLost)
+        m_outcome->showText(tr("A change on another node has overwritten this one."));
+    else
+        m_outcome->showText(isOne ? VersionModel::causeText(rows.first()) : QString());
 }
 
 // ---- Differences
@@ -238,7 +275,6 @@ void ChangesPage::showDifference()
     const QList<ShownVersion> rows = m_versions->selectedVersions();
     const ShownVersion *rollout = rows.size() == 1 && selected.isEmpty() ? &rows.first() : nullptr;
     m_other->setVisible(!rollout);
-    m_outcome->setText(rollout ? VersionModel::causeText(*rollout) : QString());
     if (rollout) {
         m_diff->showChange(*rollout);
     } else if (selected.size() == 2 && selected.first().path == selected.last().path) {
@@ -263,12 +299,13 @@ void ChangesPage::undo()
     QHash<ResourcePath, qsizetype> indexes; // In changes.
     QList<UndoableChange> changes;
     QStringList notes;
-    const QList<ShownVersion> versions = selectedChanges(); // The newest first.
-    for (const ShownVersion &version : versions) {
+    QList<ShownVersion> versions = selectedChanges(); // The newest first.
+    versions.removeIf([](const ShownVersion &version) { return version.isOverwritten; });
+    for (const ShownVersion &version : std::as_const(versions)) {
         const qsizetype index = indexes.value(version.path, changes.size());
         indexes.insert(version.path, index);
         if (index == changes.size()) {
-            changes.append({version.path, version.kind == ShownVersion::Kind::Deleted ? QByteArray() : version.etag});
+            changes.append(asUndoable(version));
         } else if (changes[index].before != version.etag) {
             notes = {tr("Some selected changes will not be undone, because later changes to the same resource are not "
                         "selected.")};
@@ -280,6 +317,14 @@ void ChangesPage::undo()
     Plan plan = changes.size() == 1 ? undoPlan(changes.first(), StatusWatch::of(m_context.client).report())
                                     : undoPlan(changes);
     plan.notes << notes;
+    plan.schemas = m_diff->schemas();
+    review(PlanTarget::of(m_context), std::move(plan), *this);
+}
+
+void ChangesPage::applyAgain()
+{
+    Plan plan = applyAgainPlan(asUndoable(selectedChanges().first()));
+    plan.reason = selectedChanges().first().reason;
     plan.schemas = m_diff->schemas();
     review(PlanTarget::of(m_context), std::move(plan), *this);
 }
@@ -408,12 +453,15 @@ void ChangesPage::retranslate()
     m_hosts->setText(tr("Show h&osts"));
     m_hosts->setToolTip(tr("Each instance updates its host record when it gets a new configuration"));
     showSummary();
+    showSelection();
     //: Button: asks for an earlier point in time.
     m_compareTime->setText(tr("&Compare With Now…"));
     m_compareTime->setToolTip(tr("Lists what was different at an earlier time, and lets you restore it"));
     m_other->setAccessibleName(tr("Difference"));
     m_other->setItemText(static_cast<int>(Other::Before), tr("What this change did"));
     m_other->setItemText(static_cast<int>(Other::Now), tr("What is different now"));
+    //: Button: repeats a change that another one has overwritten.
+    m_applyAgain->setText(tr("Apply &Again…"));
     //: Merges a change that was lost with the current version.
     m_merge->setText(tr("&Merge…"));
     //: Brings an old version back.
@@ -421,7 +469,8 @@ void ChangesPage::retranslate()
     m_restore->setToolTip(tr("Restores this version. Shows the difference before anything is sent."));
     //: Undoes the selected changes.
     m_undo->setText(tr("&Undo…"));
-    m_undo->setToolTip(tr("Undoes the selected changes. Shows the differences before anything is sent."));
+    m_undo->setToolTip(
+        tr("Undoes the selected changes, and keeps the later ones. Shows the differences before anything is sent."));
 }
 
 } // namespace nesoi

@@ -51,9 +51,11 @@ private:
     void readPath();
     void selectWanted();
     void showState();
+    void showSelection();
     void showSummary();
     void showDifference();
     void undo();
+    void applyAgain();
     void merge();
     void askForTime();
     void compareWithTime(const QDateTime &time);
@@ -77,7 +79,9 @@ private:
     QCheckBox *m_hosts;
     VersionList *m_versions;
     QComboBox *m_other;
-    Label *m_outcome; ///< Of the selected rollout.
+    Label *m_selection; ///< Names the change that the difference shows and the buttons act on.
+    Label *m_outcome; ///< Of a rollout, or of a change that was overwritten.
+    QPushButton *m_applyAgain;
     QPushButton *m_merge;
     QPushButton *m_restore;
     QPushButton *m_undo;
