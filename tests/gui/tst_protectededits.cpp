@@ -173,7 +173,9 @@ void ProtectedEditsTest::anEmergencySkipsTheTurnsOfAnUnprotectedApplication()
     QTRY_VERIFY(click(f.editor(), u"Save…"_s));
     const PlanReview review(f.window());
     QVERIFY(button(review.dialog(), u"emergency"_s) && !button(review.dialog(), u"urgent"_s));
+    QVERIFY(review.text().contains(u"will take turns"));
     review.child<QCheckBox>("emergency").click();
+    QVERIFY(!review.text().contains(u"will take turns"));
     review.setReason(u"db3 is down"_s);
     QTRY_VERIFY(review.canSend());
     QVERIFY(review.send());

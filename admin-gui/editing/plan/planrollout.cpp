@@ -129,6 +129,9 @@ bool PlanRollout::needsApproval(const PlanItem &item, const PlanDelivery &delive
 
 QStringList PlanRollout::notesOf(const PlanItem &item, const PlanDelivery &delivery)
 {
+    if (!item.isRollout && item.isToSend() && item.mayBypass && !delivery.isEmergency && !item.policy)
+        return {tr("A restart budget applies, so the instances will take turns. To give them the change at once, tick "
+                   "“Emergency”.")};
     if (!item.isRollout)
         return {};
     QStringList notes;
