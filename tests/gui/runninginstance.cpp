@@ -12,7 +12,7 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-RunningInstance::RunningInstance(quint16 port, const QString &host, const QStringList &options)
+void RunningInstance::prepare()
 {
     QProcessEnvironment environment;
     environment.insert(u"PATH"_s, qEnvironmentVariable("PATH"));
@@ -20,6 +20,17 @@ RunningInstance::RunningInstance(quint16 port, const QString &host, const QStrin
         environment.insert(name, m_folder.path());
     m_process.setProcessEnvironment(environment);
     m_process.setWorkingDirectory(m_folder.path());
+}
+
+RunningInstance::RunningInstance(const QString &command)
+{
+    prepare();
+    m_process.start(u"sh"_s, {u"-c"_s, uR"(exec "$0" )"_s + command.section(u' ', 1), QStringLiteral(NESOI_CLIENT)});
+}
+
+RunningInstance::RunningInstance(quint16 port, const QString &host, const QStringList &options)
+{
+    prepare();
     const QString command = QStringLiteral("run --node http://127.0.0.1:%1 --app shop=shop.conf --on-change restart "
                                            "--srv shop/%2 --endpoint http=http://127.0.0.1:8080/");
     const QStringList ttl = options.contains(u"--ttl"_s) ? QStringList() : QStringList{u"--ttl"_s, u"300"_s};

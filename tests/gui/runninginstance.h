@@ -16,6 +16,7 @@ class RunningInstance
 public:
     /// port: of a node on 127.0.0.1.
     RunningInstance(quint16 port, const QString &host, const QStringList &options = {});
+    explicit RunningInstance(const QString &command); ///< Runs a line of the shell that begins with `nesoi run`.
     ~RunningInstance();
     Q_DISABLE_COPY_MOVE(RunningInstance)
 
@@ -24,6 +25,8 @@ public:
     [[nodiscard]] QByteArray file() const; ///< Returns the configuration file that the program has.
 
 private:
+    void prepare();
+
     QTemporaryDir m_folder;
     QProcess m_process;
 };

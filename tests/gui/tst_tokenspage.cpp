@@ -25,11 +25,13 @@
 #include <QClipboard>
 #include <QComboBox>
 #include <QFile>
+#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
+#include <QPointer>
 #include <QSpinBox>
-#include <QTemporaryFile>
+#include <QTemporaryDir>
 #include <QTreeWidget>
 
 namespace tst_tokenspage
@@ -196,12 +198,23 @@ void TokensPageTest::anInstanceStartsWithItsToken()
     QVERIFY(std::ranges::count(dialog->findChildren<QLineEdit *>(), u"/secrets/db"_s, &QLineEdit::text) > 0);
     takePicture(*dialog, u"token-preset"_s);
     QVERIFY(click(*dialog, u"create"_s));
-    const auto *secret = openDialog<QMessageBox>(fixture.window());
-    QTemporaryFile token;
-    QVERIFY(secret && token.open() && token.write(secret->informativeText().toLatin1()) > 0 && token.flush());
+    const QPointer secret = openDialog<QMessageBox>(fixture.window());
+    QVERIFY(secret && click(*secret, u"Save as Context File…"_s));
+    auto *chooser = openDialog<QFileDialog>(*secret);
+    QVERIFY(chooser && secret->isVisible());
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(u"shop's token.context"_s);
+    child<QLineEdit>(*chooser, u"fileNameEdit"_s).setText(file);
+    static_cast<QDialog *>(chooser)->accept();
+    QTRY_VERIFY(!secret);
+    QVERIFY(!QFile::permissions(file).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+    auto *saved = openDialog<QMessageBox>(fixture.window());
+    QVERIFY(saved);
+    takePicture(*saved, u"token-command"_s);
+    QVERIFY(click(*saved, u"Copy and Close"_s));
 
-    const RunningInstance instance(fixture.keyed.port(), u"web1"_s, {u"--token-file"_s, token.fileName()});
-    QTRY_COMPARE(fixture.read("/srv/shop/web1").status, 200);
+    const RunningInstance instance(QApplication::clipboard()->text().replace(u"PROGRAM"_s, u"sleep 900"_s));
+    QTRY_VERIFY(fixture.read("/srv/shop").body.contains("using"));
     QCOMPARE(instance.file(), "password hunter2\n"_ba);
 }
 

@@ -376,7 +376,7 @@ void TypingTest::textDoesNotDiscardChanges()
 void TypingTest::textDoesNotCloseTheSecretOfAToken()
 {
     ConsoleFixture f;
-    showSecret(*ResourcePath::tokens().member("ci"), u"nesoi_secret"_s, &f.console().window());
+    showSecret(nullptr, *ResourcePath::tokens().member("ci"), {.secret = u"nesoi_secret"_s}, &f.console().window());
     const QPointer<QMessageBox> secret = openDialog<QMessageBox>(f.console().window());
     QVERIFY(secret);
     type(sentence);

@@ -196,7 +196,8 @@ QDialog &review(const PlanTarget &target, Plan plan, QWidget &parent)
             const Plan &ended = dialog->run().plan();
             const PlanResult &items = dialog->run().items();
             for (const PlanItem &item : items)
-                showSecret(item.path, item.outcome ? item.outcome->secret : QString(), &parent);
+                showSecret(dialog->hasLeftCluster() ? nullptr : &target.client, item.path,
+                           item.outcome.value_or(SendOutcome()), &parent);
             if (!dialog->hasLeftCluster())
                 reportResult(target, ended, items);
             if (!dialog->hasLeftCluster() && std::ranges::any_of(items, &PlanItem::isDone))

@@ -5,15 +5,17 @@
 
 #include "resource/resourcepath.h"
 
-#include <QString>
-
 class QWidget;
 
 namespace nesoi
 {
 
-/// Shows the secret of a token that was just created, so that the user can copy it. Nodes store only its hash and never
-/// return it again. Does nothing if the secret is empty.
-void showSecret(const ResourcePath &token, const QString &secret, QWidget *parent);
+class ClusterClient;
+struct SendOutcome;
+
+/// Shows the new secret of a token, so that the user can copy it or save it as a context file. Nodes store only its
+/// hash and never return it again. Does nothing if there is no secret. client: null if it has left the cluster of the
+/// token.
+void showSecret(const ClusterClient *client, const ResourcePath &token, const SendOutcome &outcome, QWidget *parent);
 
 } // namespace nesoi

@@ -8,6 +8,7 @@
 #include "editing/resource/createdialog.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
+#include "editing/resource/resourcewriter.h"
 #include "editing/resource/secretdialog.h"
 #include "editing/resource/statusdelegate.h"
 #include "editing/writenotice.h"
@@ -146,7 +147,8 @@ void TokensPage::rotate()
         dialog->send(request, [this, path](const ApiResponse &response) {
             WriteNotice::post(m_context.client, m_context.banners, {.text = {}, .key = u"rotatedToken"_s},
                               response.risk);
-            showSecret(path, QString::fromLatin1(plainText(topLevelMember(response.body, "token"))), this);
+            const QString secret = QString::fromLatin1(plainText(topLevelMember(response.body, "token")));
+            showSecret(&m_context.client, path, {.now = {response.body}, .secret = secret}, this);
         });
     });
     dialog->open();
