@@ -209,7 +209,7 @@ void CreateDialog::finished(const ResourcePath &path, const SendOutcome &outcome
     case SendOutcome::Kind::Written:
         Q_EMIT created(path, outcome);
         accept();
-        showSecret(path, outcome.secret, parentWidget());
+        showSecret(&m_client, path, outcome, parentWidget());
         return;
     case SendOutcome::Kind::Conflict:
         if (!outcome.reason.isEmpty())
