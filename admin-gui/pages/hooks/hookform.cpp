@@ -111,9 +111,11 @@ HookForm::HookForm(JsonEditor &json)
     , m_format(named("hookFormat", new QComboBox))
     , m_secret(new SecretField)
     , m_refreshes(named("refreshes", new QCheckBox))
+    , m_links(named("links", new QCheckBox))
     , m_endpointField(addField("endpoint", receiverRow(m_endpoint, m_format)))
     , m_secretField(addField("secret", m_secret))
     , m_refreshesField(addField("refreshes", m_refreshes))
+    , m_linksField(addField("nesoi_links", m_links))
 {
     m_format->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_endpoint->setPlaceholderText(u"https://10.0.0.7:4322/nesoi"_s);
@@ -125,6 +127,8 @@ HookForm::HookForm(JsonEditor &json)
     connect(m_secret, &SecretField::edited, this, [this] { setMember("secret", m_secret->json()); });
     connect(m_refreshes, &QCheckBox::toggled, this,
             [this](bool isOn) { setMember("refreshes", isOn ? QByteArray("true") : QByteArray()); });
+    connect(m_links, &QCheckBox::clicked, this,
+            [this](bool isOn) { setMember("nesoi_links", isOn ? QByteArray("true") : QByteArray()); });
     onEvents(*this, {QEvent::Resize}, [this] { updateGeometry(); });
     retranslate();
 }
@@ -168,6 +172,7 @@ void HookForm::showMembers()
         m_endpoint->setText(endpoint);
     m_secret->setJson(member("secret"));
     m_refreshes->setChecked(member("refreshes") == "true");
+    m_links->setChecked(member("nesoi_links") == "true");
 }
 
 void HookForm::retranslate()
@@ -188,6 +193,10 @@ void HookForm::retranslate()
     //: Check box of a web-hook. Heartbeats are repeated registrations of a host that change nothing.
     m_refreshes->setText(tr("Also notify on heartbeats"));
     m_refreshesField->setTexts({}, tr("Hosts that send heartbeats cause a notification every few seconds."));
+    //: Check box of a web-hook for a chat.
+    m_links->setText(tr("End each message with a link to the web page"));
+    m_linksField->setTexts({}, tr("The nodes need the option --public-url for this."));
+    m_linksField->setVisible(m_format->currentIndex() > 0);
 }
 
 } // namespace nesoi

@@ -59,9 +59,11 @@ private:
     QComboBox *m_format; ///< A program, then each ChatService. The data is the beginning of the endpoint.
     SecretField *m_secret;
     QCheckBox *m_refreshes;
+    QCheckBox *m_links;
     FormField *m_endpointField;
     FormField *m_secretField;
     FormField *m_refreshesField;
+    FormField *m_linksField;
 };
 
 } // namespace nesoi
