@@ -13,10 +13,9 @@ namespace nesoi
 HookModel::HookModel(const SortedTable<HookRow> &table, QObject *parent)
     : RowModel(table, parent)
 {
-    const auto subject = [](const HookRow &row) { return row.path.first(row.path.lastIndexOf("/web-hooks/")); };
     const auto name = [](const HookRow &row) { return row.path.sliced(row.path.lastIndexOf('/') + 1); };
     //: Title of a column: the resource that a web-hook watches, "/app/shop".
-    addColumn({QT_TR_NOOP("Watches"), [=](const HookRow &row) { return QString::fromLatin1(subject(row)); }});
+    addColumn({QT_TR_NOOP("Watches"), subjectText});
     //: Title of a column: the name of a web-hook.
     addColumn({QT_TR_NOOP("Web-hook"), [=](const HookRow &row) { return QString::fromLatin1(name(row)); }});
     //: Title of a column: the URL to which a web-hook's notifications are sent.
@@ -38,6 +37,13 @@ HookModel::HookModel(const SortedTable<HookRow> &table, QObject *parent)
     addAgeColumn(QT_TR_NOOP("Last delivery"), &HookRow::lastDelivery);
     setRole(PathRole, &HookRow::path);
     setRole(StateRole, [](const HookRow &row) { return static_cast<int>(stateOf(row)); });
+}
+
+QString HookModel::subjectText(const HookRow &row)
+{
+    const ResourcePath path = row.resourcePath();
+    const auto prefix = path.coveredPrefix();
+    return QString::fromLatin1(prefix ? QByteArray("/app/" + *prefix + '*') : path.subject().text());
 }
 
 HookModel::State HookModel::stateOf(const HookRow &row)
@@ -89,7 +95,8 @@ QString HookModel::statusToolTip(const HookRow &row)
 
 bool HookModel::matches(int row, QByteArrayView folded) const
 {
-    return containsFolded(at(row).path, folded) || containsFolded(at(row).endpoint, folded);
+    return containsFolded(at(row).path, folded) || containsFolded(at(row).endpoint, folded)
+        || (folded.startsWith('/') && containsFolded(subjectText(at(row)).toLatin1(), folded));
 }
 
 } // namespace nesoi

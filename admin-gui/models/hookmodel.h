@@ -28,6 +28,7 @@ public:
     explicit HookModel(const SortedTable<HookRow> &table, QObject *parent = nullptr);
 
     [[nodiscard]] static State stateOf(const HookRow &row);
+    [[nodiscard]] static QString subjectText(const HookRow &row); ///< Such as "/app/shop" or "/app/prod-*".
 
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
 

@@ -49,7 +49,13 @@ QByteArray RejectingProxy::editResponse(QByteArray bytes) const
         at >= 0 && !m_withoutCacheControl.isEmpty() && bytes.startsWith(m_withoutCacheControl))
         bytes.remove(at, bytes.indexOf("\r\n", at + 1) - at);
     static const QRegularExpression version(QStringLiteral(R"((?<="version": ")\d\.\d\.)"));
-    return m_reportsOldRelease ? QString::fromLatin1(bytes).replace(version, QStringLiteral("0.1.")).toLatin1() : bytes;
+    static const QRegularExpression level(QStringLiteral(R"((?<="level": )\d)"));
+    if (!m_reportsOldRelease)
+        return bytes;
+    return QString::fromLatin1(bytes)
+        .replace(version, QStringLiteral("0.1."))
+        .replace(level, QStringLiteral("0"))
+        .toLatin1();
 }
 
 QByteArray RejectingProxy::refusalOf(const QByteArray &request) const

@@ -7,6 +7,7 @@
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
+#include "editing/resource/elidedlabel.h"
 #include "editing/resource/renamedialog.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
@@ -24,6 +25,7 @@
 #include "pages/hooks/hooktexts.h"
 #include "pagewindow.h"
 #include "planreview.h"
+#include "rejectingproxy.h"
 #include "shell/look/theme.h"
 
 #include <QAbstractItemView>
@@ -171,6 +173,8 @@ private Q_SLOTS:
     void createsTheFirstHook();
     void createsAHookWithTheForm();
     void checksTheSubject();
+    void managesAHookForAPrefix();
+    void olderNodesHaveNoHooksForAPrefix();
     void duplicates();
     void renames();
     void deletesAfterAChangeOfTheDeliveryState();
@@ -470,13 +474,14 @@ void HooksPageTest::masksPasswordsUntilAsked()
         return QStringList{f.column(HookModel::Endpoint).first(),
                            f.view().model()->index(0, HookModel::Endpoint).data(Qt::ToolTipRole).toString(),
                            f.deliveries().index(0, DeliveryModel::Outcome).data(Qt::ToolTipRole).toString(),
-                           f.page->findChild<QPlainTextEdit *>(u"deliveriesResponse"_s)->toPlainText()}
+                           f.page->findChild<QPlainTextEdit *>(u"deliveriesResponse"_s)->toPlainText(),
+                           f.page->findChild<ElidedLabel *>(u"deliveriesReceiver"_s)->fullText()}
             .filter(u"hunter2"_s)
             .size();
     };
     QCOMPARE(passwords(), 0);
     QVERIFY(click(f.window, u"editorSecrets"_s));
-    QCOMPARE(passwords(), 2); // The list also has other web-hooks, so it stays masked.
+    QCOMPARE(passwords(), 3); // The list also has other web-hooks, so it stays masked.
 }
 
 void HooksPageTest::textsDoNotOverlapTheDeliveries()
@@ -702,6 +707,63 @@ void HooksPageTest::createsAHookWithTheForm()
     takePicture(f.window, u"hooks-form"_s);
     QVERIFY(click(editor, u"removeSecret"_s));
     QVERIFY(!editor.json().text().contains("secret"));
+}
+
+void HooksPageTest::managesAHookForAPrefix()
+{
+    Fixture f;
+    QVERIFY(f.begin({"/app/dm mine", "/srv/db other"}));
+    f.page->create();
+    CreateDialog *dialog = openDialog<CreateDialog>(f.window);
+    QVERIFY(dialog);
+    dialog->findChild<QLineEdit *>(u"subject"_s)->setText(u"/app/prod-*"_s);
+    dialog->findChild<QLineEdit *>(u"name"_s)->setText(u"audit"_s);
+    dialog->findChild<QLineEdit *>(u"endpoint"_s)->setText(QString::fromLatin1(f.receiver.url("/ok/audit")));
+    QVERIFY(waitFor([&] { return click(*dialog, u"create"_s); }));
+    const QByteArray path = "/prefix-hooks/app.prod-/audit";
+    QVERIFY(f.waitForShown(path));
+    QTRY_COMPARE(f.column(HookModel::Subject), QStringList({u"/app/dm"_s, u"/app/prod-*"_s, u"/srv/db"_s}));
+    QVERIFY(click(f.window, u"deliveriesTest"_s));
+    QVERIFY(f.testResult().startsWith(u"The test was received"));
+    takePicture(f.window, u"hooks-prefix"_s);
+
+    ResourceEditor &editor = f.page->browser().editor();
+    editor.views().setCurrentIndex(1);
+    editor.findChild<QLineEdit *>(u"endpoint"_s)
+        ->setText(u"slack+"_s + QString::fromLatin1(f.receiver.url("/ok/chat")));
+    QTRY_VERIFY(button(editor, u"links"_s));
+    button(editor, u"links"_s)->click();
+    takePicture(f.window, u"hooks-links"_s);
+    QVERIFY(waitFor([&] { return click(editor, u"save"_s); }));
+    QVERIFY(PlanReview(f.window).send());
+    QVERIFY(jsonOf(f.rest().get(path))[u"nesoi_links"].toBool());
+    f.rest().put(path, hookBody("audit", f.receiver.url("/ok/elsewhere"))); // No event announces this.
+    QTRY_VERIFY(editor.json().text().contains("elsewhere"));
+
+    f.page->select(u"/app/prod-shop/web-hooks"_s);
+    QCOMPARE(f.names(), QStringList{u"audit"_s});
+    f.clickRow(0);
+    f.page->browser().action(Action::Delete)->trigger();
+    QVERIFY(PlanReview(f.window).send());
+    QCOMPARE(f.rest().get(path).status, 404);
+    QTRY_COMPARE(f.catalog.hooks().size(), 2);
+}
+
+void HooksPageTest::olderNodesHaveNoHooksForAPrefix()
+{
+    Fixture f;
+    QVERIFY(f.begin({"/app/dm mine"}));
+    RejectingProxy proxy(f.node.port(), {"GET /prefix-hooks"});
+    proxy.reportOldRelease();
+    QVERIFY(f.connectThrough(proxy));
+    QTRY_COMPARE(f.names(), QStringList{u"mine"_s});
+    f.page->create();
+    CreateDialog *dialog = openDialog<CreateDialog>(f.window);
+    QVERIFY(dialog);
+    dialog->findChild<QLineEdit *>(u"subject"_s)->setText(u"/app/*"_s);
+    dialog->findChild<QLineEdit *>(u"name"_s)->setText(u"audit"_s);
+    QVERIFY(dialog->findChild<QLabel *>(u"subjectProblem"_s)->text().contains(u"0.6.0"));
+    QVERIFY(!button(*dialog, u"create"_s)->isEnabled());
 }
 
 void HooksPageTest::checksTheSubject()

@@ -14,10 +14,12 @@ HookCatalog::HookCatalog(ClusterClient &client, QObject *parent)
     : CatalogPart(parent)
     , m_client(client)
     , m_reader(client, ResourcePath::allHooks().text(), 500)
+    , m_prefixReader(client, ResourcePath::allPrefixHooks().text(), 500)
 {
     m_readTimer.setSingleShot(true);
-    connect(&m_readTimer, &QTimer::timeout, &m_reader, &CollectionReader::start);
-    connect(&m_reader, &CollectionReader::pageRead, this, &HookCatalog::merge);
+    connect(&m_readTimer, &QTimer::timeout, this, &HookCatalog::readAll);
+    connect(&m_reader, &CollectionReader::pageRead, this, [this](const auto &page) { merge(page, false); });
+    connect(&m_prefixReader, &CollectionReader::pageRead, this, [this](const auto &page) { merge(page, true); });
     connect(&m_reader, &CollectionReader::finished, this, &HookCatalog::finishReading);
     connect(&client, &ClusterClient::stateChanged, this, [this] {
         if (!m_client.isOnline())
@@ -40,6 +42,14 @@ void HookCatalog::reload()
     m_changedMeanwhile.clear();
     m_requests.clear();
     m_readTimer.stop();
+    m_prefixReader.stop();
+    readAll();
+}
+
+void HookCatalog::readAll()
+{
+    if (!m_prefixReader.isActive() && m_client.readable(ResourcePath::allPrefixHooks().text()) != Readable::Nothing)
+        m_prefixReader.start();
     m_reader.start();
 }
 
@@ -64,6 +74,7 @@ void HookCatalog::apply(const ChangeEvent &event)
 void HookCatalog::clear()
 {
     m_reader.stop();
+    m_prefixReader.stop();
     m_readTimer.stop();
     m_requests.clear();
     m_changedMeanwhile.clear();
@@ -71,7 +82,7 @@ void HookCatalog::clear()
     m_table.clear();
 }
 
-void HookCatalog::merge(const CollectionPage &page)
+void HookCatalog::merge(const CollectionPage &page, bool isOfPrefixes)
 {
     QList<HookRow> fresh;
     fresh.reserve(page.members.size());
@@ -85,6 +96,12 @@ void HookCatalog::merge(const CollectionPage &page)
     const QByteArray last = page.last();
     const qsizetype first = page.after.isEmpty() ? 0 : upperBound(m_table, QByteArrayView(page.after));
     const qsizetype end = page.isLast ? m_table.size() : upperBound(m_table, QByteArrayView(last));
+    const qsizetype read = fresh.size();
+    for (qsizetype at = first; at < end; ++at) { // The rows of the other list stay.
+        if (m_table.at(at).path.startsWith("/prefix-hooks/") != isOfPrefixes)
+            fresh.append(m_table.at(at));
+    }
+    std::ranges::inplace_merge(fresh, fresh.begin() + read, {}, &HookRow::path);
     mergeRows(m_table, first, end, std::move(fresh), m_changedMeanwhile, &HookRow::path);
 }
 

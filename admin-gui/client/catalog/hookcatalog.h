@@ -15,7 +15,8 @@ namespace nesoi
 {
 
 /// The web-hooks of all resources and their delivery states, sorted by path. A change of a delivery state causes no
-/// event. So the catalog reads all web-hooks regularly, and more often while they are shown.
+/// event, and neither does a web-hook for a prefix. So the catalog reads all web-hooks regularly, and more often while
+/// they are shown.
 ///
 /// Threads: one, with Qt's event loop.
 class HookCatalog : public CatalogPart
@@ -40,13 +41,15 @@ public:
     void clear() override;
 
 private:
-    void merge(const CollectionPage &page);
+    void readAll();
+    void merge(const CollectionPage &page, bool isOfPrefixes);
     void readHook(const QByteArray &path);
     void hookRead(const QByteArray &path, const ApiResponse &response);
     void finishReading();
 
     ClusterClient &m_client;
     CollectionReader m_reader;
+    CollectionReader m_prefixReader; ///< Compat(0.5.0): These nodes respond with 404, which ends it.
     SortedTable<HookRow> m_table;
     QSet<QByteArray> m_changedMeanwhile; ///< Paths of web-hooks with events since a read began.
     std::unordered_map<QByteArray, RequestHandle> m_requests; ///< Keys are the paths of the web-hooks.

@@ -278,7 +278,7 @@ QStringList PlanEffects::warningsOf(const PlanItem &item) const
         warnings << patchWarnings(item);
     warnings << item.fileWarnings;
     const QByteArray &before = item.before.text;
-    if (item.path.kind() == ResourceKind::Hook && hiddenSecretsOf(before).size() > hiddenSecretsOf(item.text).size())
+    if (isHookKind(item.path.kind()) && hiddenSecretsOf(before).size() > hiddenSecretsOf(item.text).size())
         warnings << tr("The current secret of the web-hook will be lost. Undo cannot restore it.");
     if (item.path.kind() != ResourceKind::Host || item.text.isNull())
         return warnings;

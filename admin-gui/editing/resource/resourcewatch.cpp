@@ -3,6 +3,8 @@
 
 #include "editing/resource/resourcewatch.h"
 
+#include <QTimer>
+
 namespace nesoi
 {
 
@@ -10,6 +12,12 @@ ResourceWatch::ResourceWatch(ClusterClient &client, QObject *parent)
     : QObject(parent)
     , m_client(client)
 {
+    auto *poll = new QTimer(this); // The events leave out the web-hooks for a prefix.
+    connect(poll, &QTimer::timeout, this, [this] {
+        if (m_path && m_path->kind() == ResourceKind::PrefixHook && m_client.isOnline() && !m_request.isActive())
+            readNow();
+    });
+    poll->start(std::chrono::seconds(2));
     connect(&client, &ClusterClient::reloadNeeded, this, &ResourceWatch::readNow);
     connect(&client, &ClusterClient::changed, this, &ResourceWatch::changed);
     connect(&client, &ClusterClient::collectionChanged, this, [this](const QByteArray &collection) {

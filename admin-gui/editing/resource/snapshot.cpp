@@ -53,7 +53,7 @@ std::optional<ResourceSnapshot> parseSnapshot(const ResourcePath &path, const Ap
     if (path.kind() == ResourcePath::Kind::Schema) // Nodes add no time to it.
         return snapshot;
     const QByteArrayView updatedAt = topLevelMember(response.body, "updated_at");
-    if (updatedAt.size() > 2 && path.kind() != ResourcePath::Kind::Hook)
+    if (updatedAt.size() > 2 && !isHookKind(path.kind()))
         snapshot.updatedAt = parseTime(updatedAt.sliced(1).chopped(1)).value_or(0);
     return snapshot;
 }

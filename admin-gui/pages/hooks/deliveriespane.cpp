@@ -5,6 +5,7 @@
 
 #include "client/catalog/catalog.h"
 #include "client/transport/clusterclient.h"
+#include "editing/resource/elidedlabel.h"
 #include "editor/text/masking.h"
 #include "models/agetext.h"
 #include "models/deliverymodel.h"
@@ -97,6 +98,7 @@ DeliveriesPane::DeliveriesPane(PageContext &context, QWidget *parent)
     , m_testAction(named("webhooks.test", new QAction(this)))
     , m_icon(new QLabel(this))
     , m_title(named("deliveriesTitle", new Label(Label::Rank::Heading, this)))
+    , m_receiver(named("deliveriesReceiver", new ElidedLabel(Label::Rank::Hint, this)))
     , m_state(named("deliveriesState", new Label(Label::Rank::Body, this)))
     , m_advice(named("deliveriesAdvice", new Label(Label::Rank::Body, this)))
     , m_test(named("deliveriesTest", new QPushButton(this)))
@@ -147,7 +149,8 @@ void DeliveriesPane::createLayout()
     area->setFrameShape(QFrame::NoFrame);
     area->setFocusPolicy(Qt::NoFocus);
     boxColumn(8, {m_result, m_state, m_advice, {m_stack, 1}, m_reason, m_responseView}, area->widget());
-    boxColumn(8, {boxRow(8, {m_icon, {m_title, 1}, m_test}), {area, 1}}, this)->setContentsMargins(0, 10, 0, 0);
+    boxColumn(8, {boxRow(8, {m_icon, {m_title, 1}, m_test}), m_receiver, {area, 1}}, this)
+        ->setContentsMargins(0, 10, 0, 0);
 }
 
 void DeliveriesPane::connectSignals()
@@ -294,6 +297,8 @@ void DeliveriesPane::showState()
     m_icon->setPixmap(HookTexts::icon(state).pixmap(QSize(20, 20), devicePixelRatioF()));
     m_icon->setVisible(state != HookModel::State::Unknown);
     m_title->setText(HookTexts::title(state));
+    const QString url = m_row ? QString::fromUtf8(m_row->endpoint) : QString();
+    m_receiver->setFullText(m_showsSecrets ? url : maskedText(url));
     m_state->setText(description);
     m_state->setVisible(!description.isEmpty());
     const QString advice = m_row ? HookTexts::advice(*m_row) : QString();

@@ -24,6 +24,7 @@ namespace nesoi
 {
 
 class DeliveryModel;
+class ElidedLabel;
 class Label;
 
 /// Describes the state of one web-hook, lists the last attempts to deliver to it, and sends tests. While it is shown,
@@ -71,6 +72,7 @@ private:
     QAction *m_testAction;
     QLabel *m_icon;
     Label *m_title;
+    ElidedLabel *m_receiver; ///< Its URL.
     Label *m_state;
     Label *m_advice; ///< What the user can do if the last delivery failed.
     QPushButton *m_test;

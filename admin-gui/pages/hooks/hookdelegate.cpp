@@ -13,6 +13,8 @@ void HookDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelInd
 {
     EditedDelegate::initStyleOption(option, index);
     const int column = index.column();
+    if (column == HookModel::Endpoint) // If the column is narrow, the host says more than the scheme.
+        option->text = option->text.section(QStringLiteral("://"), option->text.contains(u"://") ? 1 : 0);
     if (column == HookModel::Subject || column == HookModel::Endpoint)
         option->text = MemberTexts::isolated(option->text); // Paths and URLs are always written from left to right.
     if (column != HookModel::Status)

@@ -67,9 +67,9 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     header.resizeSection(HookModel::Subject, 144);
     header.resizeSection(HookModel::Name, 88);
     onEvents(view(), {QEvent::Resize}, [this, &header] {
-        const bool isNarrow = view().width() < 540; // The details beside the list have these values, too.
-        for (const int column : {HookModel::Endpoint, HookModel::LastDelivery})
-            view().setColumnHidden(column, isNarrow);
+        const bool isNarrow = view().width() < 540; // The details beside the list have the hidden values, too.
+        view().setColumnHidden(HookModel::LastDelivery, isNarrow);
+        view().setColumnHidden(HookModel::Endpoint, view().width() < 420);
         for (const int column : {HookModel::Subject, HookModel::Name})
             header.setSectionResizeMode(column, isNarrow ? QHeaderView::Stretch : QHeaderView::Interactive);
     });
@@ -137,10 +137,14 @@ void HookList::setCondition()
 {
     std::function<bool(int row)> condition;
     if (hasCondition()) {
-        condition = [this, prefix = m_subject ? m_subject->hooks().text() + '/' : QByteArray(),
-                     onlyFailing = m_failing->isChecked()](int row) {
+        condition = [this, subject = m_subject, onlyFailing = m_failing->isChecked()](int row) {
             const HookRow &hook = m_catalog.hooks().at(row);
-            return hook.path.startsWith(prefix) && (!onlyFailing || m_failingPaths.contains(hook.path));
+            const ResourcePath path = hook.resourcePath();
+            const auto prefix = path.coveredPrefix();
+            if (subject && !(prefix ? subject->text().startsWith("/app/" + *prefix) : path.subject() == *subject))
+                return false;
+            // The status has only one entry for all web-hooks with a prefix.
+            return !onlyFailing || (prefix ? hook.isFailing || hook.failures > 0 : m_failingPaths.contains(hook.path));
         };
     }
     rows().setCondition(condition);

@@ -54,6 +54,8 @@ HooksPage::HooksPage(PageContext context, QWidget *parent)
     m_browser->setForm([](JsonEditor &json) { return new HookForm(json); });
     addDeliveries();
     m_browser->splitter().setObjectName(u"hooksSplitter"_s); // Compat(0.2.0): ignores its saved, wide list.
+    m_browser->splitter().setStretchFactor(0, 1); // In a usual window, the list has room for the URLs.
+    m_browser->splitter().setSizes({470, 600});
     m_list->view().addAction(m_deliveries->testAction());
     boxColumn(0, {m_browser}, this)->setContentsMargins(16, 14, 16, 12);
     forwardFocus(*this, *m_browser);
@@ -92,7 +94,7 @@ void HooksPage::select(const QString &selection)
         return;
     m_list->setSubject(std::nullopt);
     m_list->showAll();
-    if (path->kind() == ResourcePath::Kind::Hook) {
+    if (isHookKind(path->kind())) {
         m_browser->editor().showTab(m_deliveries);
         m_browser->show(*path);
     } else if (path->kind() == ResourcePath::Kind::Hooks) {
@@ -104,16 +106,14 @@ void HooksPage::select(const QString &selection)
 void HooksPage::create()
 {
     const auto &shown = m_browser->editor().path(); // The new web-hook will probably watch the same.
-    const std::optional<ResourcePath> subject = shown ? std::optional(shown->subject()) : m_list->subject();
+    const std::optional<ResourcePath> subject
+        = shown && !shown->coveredPrefix() ? std::optional(shown->subject()) : m_list->subject();
     // If there is no subject yet, begins with any application. The user enters the subject in the SubjectField.
     const ResourcePath collection = subject.value_or(*ResourcePath::applications().member("name")).hooks();
     CreateDialog &dialog = m_browser->operations().create(collection, R"({"endpoint": ""})");
-    auto *field = new SubjectField(m_context.catalog, &dialog);
+    auto *field = new SubjectField(m_context.client, m_context.catalog, &dialog);
     dialog.addAbove(field);
-    const auto choose = [&dialog, field] {
-        const auto chosen = field->subject();
-        dialog.setCollection(chosen ? std::optional(chosen->hooks()) : std::nullopt);
-    };
+    const auto choose = [&dialog, field] { dialog.setCollection(field->collection()); };
     connect(field, &SubjectField::edited, &dialog, choose);
     if (subject)
         field->setText(QString::fromLatin1(subject->text()));

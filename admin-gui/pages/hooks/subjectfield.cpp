@@ -4,6 +4,7 @@
 #include "pages/hooks/subjectfield.h"
 
 #include "client/catalog/catalog.h"
+#include "client/transport/clusterclient.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/label.h"
 
@@ -11,13 +12,16 @@
 #include <QLineEdit>
 #include <QStringListModel>
 
+#include <algorithm>
+
 namespace nesoi
 {
 
 using namespace Qt::StringLiterals;
 
-SubjectField::SubjectField(const Catalog &catalog, QWidget *parent)
+SubjectField::SubjectField(const ClusterClient &client, const Catalog &catalog, QWidget *parent)
     : CheckedField(u"subject"_s, u"subjectProblem"_s, parent)
+    , m_client(client)
     , m_catalog(catalog)
     , m_hint(new Label(Label::Rank::Hint, this))
 {
@@ -44,14 +48,35 @@ std::optional<ResourcePath> SubjectField::subject() const
     return isSubject ? std::optional(*path) : std::nullopt;
 }
 
+std::optional<ResourcePath> SubjectField::prefixHooks() const
+{
+    const QByteArray typed = text().trimmed().toUtf8();
+    if (!typed.startsWith("/app/") || !typed.endsWith('*'))
+        return std::nullopt;
+    const auto path = ResourcePath::allPrefixHooks().member(QByteArray("app." + typed.sliced(5).chopped(1)));
+    return path ? std::optional(*path) : std::nullopt;
+}
+
+std::optional<ResourcePath> SubjectField::collection() const
+{
+    if (const auto path = subject())
+        return path->hooks();
+    return problem().isEmpty() ? prefixHooks() : std::nullopt;
+}
+
 QString SubjectField::problem() const
 {
+    const auto isTooOld = [](const MemberStatus &node) {
+        return node.isLive() && node.level < traitsOf(ResourceKind::PrefixHook).level;
+    };
+    if (prefixHooks() && std::ranges::any_of(m_client.status().members, isTooOld))
+        return tr("A web-hook for a prefix needs release 0.6.0 on all nodes. Upgrade them, or enter one application.");
     const QString typed = text().trimmed();
     // The beginning of a valid path is not an error, because the user may still be typing.
-    if (subject() || "/app/"_L1.startsWith(typed) || "/srv/"_L1.startsWith(typed))
+    if (subject() || prefixHooks() || "/app/"_L1.startsWith(typed) || "/srv/"_L1.startsWith(typed))
         return {};
-    //: Keep "/app/" and "/srv/" as they are. NAME may be translated.
-    return tr("Enter /app/NAME for an application, or /srv/NAME for a service.");
+    //: Keep "/app/" and "/srv/" as they are. NAME and PREFIX may be translated.
+    return tr("Enter /app/NAME for an application, /app/PREFIX* for several, or /srv/NAME for a service.");
 }
 
 void SubjectField::check()

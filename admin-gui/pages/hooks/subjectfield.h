@@ -12,27 +12,34 @@ namespace nesoi
 {
 
 class Catalog;
+class ClusterClient;
 class Label;
 
-/// A field for the path of the resource that a web-hook watches, such as "/app/shop". It suggests existing resources.
-/// It also accepts a resource that does not exist yet, because a web-hook can wait for it.
+/// A field for the path of the resource that a web-hook watches, such as "/app/shop", or for a prefix such as
+/// "/app/prod-*". It suggests existing resources. It also accepts a resource that does not exist yet, because a
+/// web-hook can wait for it.
 class SubjectField : public CheckedField
 {
     Q_OBJECT
 
 public:
-    explicit SubjectField(const Catalog &catalog, QWidget *parent = nullptr); ///< catalog: must outlive this object.
+    /// client and catalog must outlive this object.
+    SubjectField(const ClusterClient &client, const Catalog &catalog, QWidget *parent = nullptr);
 
-    /// Returns nothing if the text is not the path of an application or a service.
-    [[nodiscard]] std::optional<ResourcePath> subject() const;
+    /// Returns the collection of the web-hooks that watch what was entered, or nothing if there can be none.
+    [[nodiscard]] std::optional<ResourcePath> collection() const;
     [[nodiscard]] QString problem() const override;
 
 protected:
     void check() override;
 
 private:
+    /// Returns nothing if the text is not the path of an application or a service.
+    [[nodiscard]] std::optional<ResourcePath> subject() const;
+    [[nodiscard]] std::optional<ResourcePath> prefixHooks() const; ///< Returns nothing if the text is no prefix.
     void retranslate();
 
+    const ClusterClient &m_client;
     const Catalog &m_catalog;
     Label *m_hint;
 };
