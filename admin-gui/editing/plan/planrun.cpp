@@ -489,7 +489,7 @@ void PlanStep::write(const QByteArray &text) const
         return;
     PlanItem &item = m_run->m_items[m_index];
     item.planned = text.isNull() ? text : storedText(path().kind(), text).value_or(text);
-    if (path().kind() == ResourceKind::Hook && withoutLostSecrets(item.planned, now().text) != item.planned) {
+    if (isHookKind(path().kind()) && withoutLostSecrets(item.planned, now().text) != item.planned) {
         item.planned = withoutLostSecrets(item.planned, now().text);
         warn(PlanRun::tr("The web-hook loses its secret, because nodes never show it. Enter it again afterwards."));
     }

@@ -38,7 +38,7 @@ QJsonObject successorIn(const QByteArray &history, const QByteArray &etag)
 /// Returns whether a web-hook is the sent one, apart from its secret, which nodes do not show.
 bool differsOnlyInHiddenSecret(const ResourcePath &path, const QByteArray &stored, const QByteArray &sent)
 {
-    if (path.kind() != ResourceKind::Hook || !hasHiddenSecret(stored))
+    if (!isHookKind(path.kind()) || !hasHiddenSecret(stored))
         return false;
     QJsonObject hook = QJsonDocument::fromJson(sent).object();
     const QJsonObject given = hook;
