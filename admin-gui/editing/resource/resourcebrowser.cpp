@@ -12,6 +12,7 @@
 #include "editing/resource/resourcelist.h"
 #include "editing/resource/resourceoperations.h"
 #include "editor/jsoneditor.h"
+#include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
@@ -307,10 +308,11 @@ void ResourceBrowser::enableActions()
     action(Action::New)->setEnabled(!isReadOnly);
     action(Action::Import)->setEnabled(!isReadOnly);
     action(Action::Duplicate)->setEnabled(isRead && !isReadOnly);
-    action(Action::CopyToCluster)->setEnabled(isRead);
+    const bool isForPrefix = isOne && m_editor->path()->kind() == ResourceKind::PrefixHook;
+    action(Action::CopyToCluster)->setEnabled(isRead && !isForPrefix);
     action(Action::Rename)->setEnabled(isRead && !m_editor->isEdited() && mayWrite(*m_editor->path()));
     action(Action::Delete)->setEnabled(!selected.isEmpty() && std::ranges::all_of(selected, mayWrite));
-    action(Action::ShowRelated)->setEnabled(shown().has_value());
+    action(Action::ShowRelated)->setEnabled(shown() && !isForPrefix);
 }
 
 // ---- Actions
@@ -345,8 +347,12 @@ void ResourceBrowser::showRelated()
 /// Exports the selected resources, or all if none is selected.
 void ResourceBrowser::exportSelected()
 {
-    const QList<ResourcePath> selected = m_list->selected();
-    m_files->askToExport(selected.isEmpty() ? m_list->all() : selected);
+    QList<ResourcePath> paths = m_list->selected().isEmpty() ? m_list->all() : m_list->selected();
+    if (paths.removeIf([](const ResourcePath &path) { return path.kind() == ResourceKind::PrefixHook; }) > 0)
+        m_context.banners.post(
+            {.severity = Banner::Severity::Warning,
+             .text = tr("An export leaves out the web-hooks for a prefix. Only a backup keeps them.")});
+    m_files->askToExport(paths);
 }
 
 // ---- Language
