@@ -5,6 +5,7 @@
 
 #include "client/catalog/catalog.h"
 #include "editing/places.h"
+#include "models/hookmodel.h"
 #include "shell/look/symbol.h"
 
 #include <QCoreApplication>
@@ -140,7 +141,8 @@ std::vector<std::unique_ptr<CommandSource>> makeResourceCommands(const Catalog &
             const ResourcePath path = row.resourcePath();
             //: %1 is the name of an application or a service.
             list << Command{text(row.path), text(path.name()),
-                            ResourceCommands::tr("Web-hook of %1").arg(text(path.subject().name())), icon};
+                            ResourceCommands::tr("Web-hook of %1").arg(HookModel::subjectText(row).section(u'/', 2)),
+                            icon};
         }
         return list;
     });
