@@ -141,7 +141,9 @@ QList<AttentionEntry> AttentionReport::entriesOf(const QByteArray &path) const
 qint64 AttentionReport::workingVersionOf(const QByteArray &application) const
 {
     for (const AttentionEntry &entry : entriesOf(application)) {
-        if (const qint64 working = entry.timeIn(u"working_version"); working > 0 && entry.blamedPath() == application)
+        const qint64 working = entry.timeIn(u"working_version");
+        const bool isKnown = !entry.guessesWorkingVersion() || hasServed.value({entry.path, working});
+        if (working > 0 && isKnown && entry.blamedPath() == application)
             return working;
     }
     return 0;

@@ -14,6 +14,7 @@
 #include <QString>
 
 #include <optional>
+#include <utility>
 
 namespace nesoi
 {
@@ -39,6 +40,11 @@ struct AttentionEntry {
     [[nodiscard]] bool isOutage() const
     {
         return type == StatusType::ServiceUnhealthy || type == StatusType::ServiceGone;
+    }
+    /// Returns whether `working_version` is only the version before a blamed change, which may never have run.
+    [[nodiscard]] bool guessesWorkingVersion() const
+    {
+        return type != StatusType::VersionRefused && details.contains(u"changed_at");
     }
     [[nodiscard]] bool canBeAcknowledged() const { return isAcknowledgeable(type); }
     /// Returns the path of the resource that the details `changed_at` and `working_version` are about.
@@ -82,10 +88,13 @@ struct AttentionReport {
     bool isDown = false; ///< Instances should serve, but none does.
     bool lacksTokens = false; ///< The token may read all entries except those of other tokens. This is not a gap.
 
+    /// Whether a service has served with the `working_version` of an entry, by the entry's path and that version.
+    QMap<std::pair<QByteArray, qint64>, bool> hasServed{};
+
     /// Returns the most severe entry of a resource, or null.
     [[nodiscard]] const AttentionEntry *worstOf(const QByteArray &path) const;
     [[nodiscard]] QList<AttentionEntry> entriesOf(const QByteArray &path) const; ///< The most severe first.
-    /// Returns the time of the version that an entry names as the last one that works, or 0.
+    /// Returns the time of the version that an entry names as the last one that works, or 0 unless it has served.
     [[nodiscard]] qint64 workingVersionOf(const QByteArray &application) const;
     /// Returns the paths that have an entry of one of these types.
     [[nodiscard]] QSet<QByteArray> pathsOf(const QList<StatusType> &types) const;

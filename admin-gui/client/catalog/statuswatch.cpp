@@ -205,6 +205,7 @@ void StatusWatch::restart()
 {
     ++m_round;
     m_request.cancel();
+    m_hostsRequest.cancel();
     m_etag.clear();
     m_nextRead.start(CollectionWatch::pause);
 }
@@ -213,6 +214,7 @@ void StatusWatch::read()
 {
     if (!m_path || !m_client.isOnline())
         return;
+    checkWorkingVersions();
     ApiRequest request{.path = m_route == Route::Status ? "/status" : "/instances", .ifNoneMatch = m_etag};
     request.query.append({"limit", QByteArray::number(AttentionReport::maxEntries)});
     if (m_path->isEmpty())
@@ -247,6 +249,7 @@ void StatusWatch::processResponse(const ApiResponse &response)
             fail(Phase::Failed, tr("The response of the node is invalid."));
             return;
         }
+        report->hasServed = m_report.hasServed;
         m_report = *std::move(report);
         m_problems = std::move(problems);
         for (const AttentionEntry &entry : std::as_const(m_ownEntries)) {
@@ -266,6 +269,31 @@ void StatusWatch::processResponse(const ApiResponse &response)
         return std::pair(report, report ? groupEntries(report->entries) : QList<AttentionProblem>());
     };
     runInBackground(*this, parse, publish);
+}
+
+/// Finds out whether the version before a blamed change has served. A host says which version it serves with, so this
+/// reads the hosts as they were at the change, one service after the other.
+void StatusWatch::checkWorkingVersions()
+{
+    const auto keyOf = [](const AttentionEntry &one) { return std::pair(one.path, one.timeIn(u"working_version")); };
+    const auto next = std::ranges::find_if(std::as_const(m_report.entries), [&](const AttentionEntry &one) {
+        return one.guessesWorkingVersion() && !m_report.hasServed.contains(keyOf(one));
+    });
+    if (next == m_report.entries.cend() || !m_path->isEmpty() || m_hostsRequest.isActive())
+        return;
+    const QByteArray time = next->details[u"changed_at"].toString().toLatin1();
+    const ApiRequest request{.path = "/history", .query = {{"path", next->path}, {"at", time}, {"partial", "true"}}};
+    const auto process = [this, entry = *next, key = keyOf(*next)](const ApiResponse &response) {
+        if (response.error || response.status == 429 || response.status >= 500)
+            return; // The next read() tries again.
+        const QJsonObject hosts = QJsonDocument::fromJson(response.body)[u"resources"].toObject();
+        m_report.hasServed[key] = std::any_of(hosts.begin(), hosts.end(), [&entry](const QJsonValue &host) {
+            return host[u"using"][QLatin1StringView(entry.blamedPath())] == entry.details[u"working_version"];
+        });
+        checkWorkingVersions();
+        Q_EMIT changed();
+    };
+    m_hostsRequest = m_http.send(m_client.state().node, request, this, process);
 }
 
 void StatusWatch::fail(AttentionReport::Phase phase, const QString &reason)

@@ -68,6 +68,7 @@ private:
     void restart();
     void read();
     void processResponse(const ApiResponse &response);
+    void checkWorkingVersions();
     void fail(AttentionReport::Phase phase, const QString &reason);
 
     const ClusterClient &m_client;
@@ -82,6 +83,7 @@ private:
     std::map<QByteArray, ServiceFacts> m_services; ///< By path.
     QByteArray m_etag;
     RequestHandle m_request;
+    RequestHandle m_hostsRequest;
     QTimer m_nextRead;
     quint64 m_round = 0; ///< restart() increases it. Responses of an earlier round are ignored.
 };
