@@ -183,10 +183,11 @@ void reportWarnings(const PlanTarget &target, const QStringList &warnings);
 /// Brings back what was there before these changes. If a resource has been changed since, the later changes stay. It
 /// is refused if they have touched the same keys, or if the change is not given by its ETags.
 [[nodiscard]] Plan undoPlan(const QList<UndoableChange> &changes);
-/// The same for one change. If the status suspects its application of a problem, this also undoes later changes, and
-/// needs no instance to try it during an outage. If the status names an earlier version that works, it returns to that.
+/// The same for one change. If the status suspects its application of a problem, this also undoes later changes. If
+/// the status knows an earlier version that works, this is the workingVersionPlan().
 [[nodiscard]] Plan undoPlan(const UndoableChange &change, const AttentionReport &status);
-/// Returns an application to the last version that works, which the status must name.
+/// Returns an application to the last version that works, which the status must know. During an outage, no
+/// instance needs to try it.
 [[nodiscard]] Plan workingVersionPlan(const ResourcePath &application, const AttentionReport &status);
 /// Brings back a version from the history, also of a deleted resource. version: its ETag.
 [[nodiscard]] Plan restorePlan(const ResourcePath &path, const QByteArray &version);

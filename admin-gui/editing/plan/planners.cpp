@@ -266,10 +266,8 @@ Plan undoPlan(const UndoableChange &change, const AttentionReport &status)
         return workingVersionPlan(change.path, status);
     Plan plan = undoPlan({change});
     const AttentionEntry *entry = status.worstOf(change.path.text());
-    if (!entry || entry->service().isEmpty() || !change.existed || change.before.isEmpty())
-        return plan;
-    plan.delivery.allowsUntested = entry->isOutage();
-    if (entry->blamedPath() != change.path.text())
+    if (!entry || entry->service().isEmpty() || entry->blamedPath() != change.path.text() || !change.existed
+        || change.before.isEmpty())
         return plan;
     plan.decide = [change](const PlanStep &step) {
         if (!isSameEtag(step.now().etag, change.etag))
