@@ -105,9 +105,8 @@ void TimelineView::goBack()
     Plan plan = isStored(change)
         ? undoPlan({.path = change.path, .etag = change.etag, .before = change.replaces}, status)
         : restorePlan(change.path, change.restorable());
-    // A policy makes this a rollout, which unhealthy instances cannot try.
-    if (const AttentionEntry *worst = status.worstOf(change.path.text()))
-        plan.delivery.allowsUntested |= worst->isOutage();
+    if (change.updatedAt == status.workingVersionOf(change.path.text()))
+        plan = workingVersionPlan(change.path, status);
     plan.changed = [this] { m_hasUserChosen = false; };
     plan.schemas = m_difference->schemas();
     review(PlanTarget::of(m_context), std::move(plan), *this);
