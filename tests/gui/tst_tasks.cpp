@@ -141,6 +141,7 @@ private Q_SLOTS:
     void undoTheCauseOfAnOutage();
     void undoACrashAndKeepALaterChange();
     void returnToTheVersionThatWorks();
+    void doNotReturnToAVersionThatNeverRan();
     void seeAnOutageThatNoChangeHasCaused();
     void seeThatAllInstancesWereStopped();
     void findARefusedConfigurationByKeyboard();
@@ -401,6 +402,7 @@ void TasksTest::undoTheCauseOfAnOutage()
     QTRY_VERIFY(isDown());
     QCOMPARE(problems.entries().size(), 1);
     fixture.picture(u"task-outage-overview"_s);
+    QTRY_VERIFY(StatusWatch::of(fixture.console().client()).report().workingVersionOf("/app/shop") > 0);
     User onCall(window);
     const AttentionEntry cause = problems.entries().first().cause();
     QVERIFY2(cause.details.contains(u"changed_at"),
@@ -482,6 +484,39 @@ void TasksTest::returnToTheVersionThatWorks()
     QVERIFY(undo.send() && !showsText(window, u"with warnings"_s));
     QCOMPARE(rest.get("/app/shop/config").body, good);
     QTRY_VERIFY(showsText(window, u"Stored version on 1 of 1"_s) && !button(window, u"restoreWorking"_s));
+}
+
+void TasksTest::doNotReturnToAVersionThatNeverRan()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/shop", R"({"name": "shop", "config": {"vat": 19}})"));
+    QVERIFY(fixture.put("/app/shop", R"({"name": "shop", "config": {"vat": 19}, "for": {"us": {"vat": 7}}})"));
+    QVERIFY(fixture.put("/policies/prod", R"({"name": "prod", "covers": "/app/*"})") && fixture.connect());
+    std::optional<QTemporaryFile> database(std::in_place);
+    QVERIFY(database->open());
+    const QStringList check{u"--check-command"_s, u"test -e "_s + database->fileName(), u"--ttl"_s, u"2"_s,
+                            u"--label"_s};
+    const RunningInstance europe(fixture.node(0).port(), u"eu1"_s, check + QStringList{u"eu"_s});
+    const RunningInstance america(fixture.node(0).port(), u"us1"_s, check + QStringList{u"us"_s});
+    MainWindow &window = fixture.console().window();
+    window.open({pageId::applications, u"/app/shop/status"_s});
+    QTRY_VERIFY(showsText(window, u"2 of 2 instances healthy"_s));
+
+    database.reset();
+    const AttentionReport &status = StatusWatch::of(fixture.console().client()).report();
+    QTRY_VERIFY(status.worstOf("/app/shop") && status.worstOf("/app/shop")->isOutage() && !status.hasServed.isEmpty());
+    QVERIFY(!button(window, u"restoreWorking"_s) && !button(window, u"showDifference"_s));
+    fixture.picture(u"task-never-ran"_s);
+
+    User user(window);
+    window.open({pageId::overview});
+    const auto &problems = *window.findChild<StatusList *>();
+    QTRY_VERIFY(problems.entries().value(0).isOutage());
+    user.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
+    QVERIFY(user.click(u"undoChanges"_s));
+    const PlanReview review(window);
+    const QCheckBox &untested = review.child<QCheckBox>("untested");
+    QVERIFY(untested.isVisible() && !untested.isChecked());
 }
 
 void TasksTest::seeAnOutageThatNoChangeHasCaused()
