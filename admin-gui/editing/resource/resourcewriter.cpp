@@ -73,7 +73,7 @@ void ResourceWriter::start()
         text().isNull() ? ApiRequest::remove(path(), m_write.base.etag)
                         : makeWriteRequest(path(), text(), m_write.base.etag, m_write.base.text));
     request.reason = m_write.reason;
-    request.isEmergency = m_write.isEmergency;
+    request.isEmergency |= m_write.isEmergency;
     m_queue->add(request, [this](const ApiResponse &response) { written(response); });
 }
 
