@@ -10,10 +10,12 @@
 #include "editor/pane/secretcover.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/controls.h"
+#include "shell/look/symbol.h"
 #include "shell/window/navigator.h"
 
 #include <QAction>
 #include <QCheckBox>
+#include <QTabBar>
 
 #include <algorithm>
 
@@ -79,7 +81,16 @@ void DocumentEditor::addFirstView(QWidget *view)
     auto *box = named("editorSecrets", new QCheckBox(this));
     setCornerWidget(box);
     filterEvents(*this, {QEvent::Paint}, [](QEvent &) { return true; }); // Qt would draw a line through the corner.
-    keepTranslated(*box, [box] { box->setText(tr("Show secrets")); });
+    const auto setTexts = [this, box] { // If the tabs need the space, the box has only an icon.
+        const QString text = tr("Show secrets");
+        const bool fits = tabBar()->sizeHint().width() + fontMetrics().horizontalAdvance(text) + 40 < width();
+        box->setText(fits ? text : QString());
+        box->setIcon(fits ? QIcon() : symbol(u"secrets"_s));
+        box->setToolTip(fits ? QString() : text);
+        box->setAccessibleName(text);
+    };
+    keepTranslated(*box, setTexts);
+    onEvents(*this, {QEvent::Resize, QEvent::Show}, setTexts);
     connect(box, &QCheckBox::toggled, this, &DocumentEditor::setShowsSecrets);
     connect(this, &DocumentEditor::showsSecretsChanged, box, &QCheckBox::setChecked);
     connect(this, &QTabWidget::currentChanged, box, [this] { maskSecrets(); });
@@ -117,8 +128,9 @@ void DocumentEditor::maskSecrets()
 {
     const bool mayHaveSecrets = m_path.kind() != ResourceKind::Token && m_path.kind() != ResourceKind::Policy;
     if (QWidget *box = cornerWidget())
-        box->setVisible(mayHaveSecrets
-                        && (currentIndex() <= indexOf(m_json) || currentWidget()->findChild<DocumentEditor *>()));
+        box->setVisible(
+            mayHaveSecrets
+            && (currentIndex() == 0 || currentWidget() == m_json || currentWidget()->findChild<DocumentEditor *>()));
     const auto isOfFolder = [this] { return m_configuration && m_configuration->showsFolder(); };
     const auto masker = [&](bool isConfiguration) {
         return m_showsSecrets || !mayHaveSecrets
