@@ -31,7 +31,8 @@ InstanceRow InstanceRow::parse(const QJsonObject &object, const QByteArray &appl
                     .storedVersion = time(use[u"stored_version"]),
                     .refusedVersion = time(use[u"refused"][u"version"]),
                     .refusal = parseHostFailure(use[u"refused"].toObject()),
-                    .turn = parseEnumName<TurnState>(turnStateNames, text(use[u"turn"]))};
+                    .turn = parseEnumName<TurnState>(turnStateNames, text(use[u"turn"])),
+                    .waitCause = parseEnumName<WaitCause>(waitCauseNames, text(use[u"waiting"]))};
     if (const auto *status = std::ranges::find(versionStatusNames, text(use[u"status"]));
         status != versionStatusNames.end())
         row.status = VersionStatus(status - versionStatusNames.begin());

@@ -25,7 +25,7 @@ struct InstanceRow {
     QByteArrayList labels{};
     std::optional<InstanceState> state{};
     qint64 since = 0;
-    QStringList reasons{}; ///< In English: the one for its state, and its conditions.
+    QStringList reasons{}; ///< In English: its state, what Nesoi does to it, and its conditions.
     bool hasConditions = false;
     bool isOutOfService = false;
     bool isTrusted = false; ///< Its token may read the application.
@@ -35,6 +35,7 @@ struct InstanceRow {
     qint64 refusedVersion = 0; ///< The last one that it has refused.
     RolloutHost refusal{};
     std::optional<TurnState> turn{};
+    std::optional<WaitCause> waitCause{}; ///< Why it has no version.
 
     /// application: its path.
     [[nodiscard]] static InstanceRow parse(const QJsonObject &object, const QByteArray &application);
@@ -45,9 +46,14 @@ struct InstanceRow {
     {
         return state != InstanceState::Stopped && !isOutOfService && (isTrusted || !serves());
     }
+    /// Returns whether it has exited or expired. It then runs no version, whatever it has last reported.
+    [[nodiscard]] bool isDead() const
+    {
+        return state && (hasExited(*state) || state == InstanceState::Silent || state == InstanceState::TokenRefused);
+    }
     [[nodiscard]] bool hasStoredVersion() const
     {
-        return status == VersionStatus::Current || status == VersionStatus::Unconfirmed;
+        return !isDead() && (status == VersionStatus::Current || status == VersionStatus::Unconfirmed);
     }
     /// In each site, those that are down come first.
     [[nodiscard]] std::tuple<QStringView, bool, QStringView> key() const { return {site, serves() || !counts(), name}; }

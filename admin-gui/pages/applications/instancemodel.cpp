@@ -117,7 +117,7 @@ int InstanceModel::count(const std::function<bool(const InstanceRow &)> &conditi
 
 int InstanceModel::count(VersionStatus status) const
 {
-    return count([status](const InstanceRow &row) { return row.status == status; });
+    return count([status](const InstanceRow &row) { return row.status == status && !row.isDead(); });
 }
 
 bool InstanceModel::hasPatches() const
@@ -136,6 +136,8 @@ QVariant InstanceModel::data(const QModelIndex &index, int role) const
         return QString();
     if (index.column() == Name && role == Qt::DecorationRole)
         return instanceIcon(row);
+    if (index.column() == Version && role == Qt::ForegroundRole && row.isDead())
+        return Theme::current().mutedText;
     if (index.column() == Version && role == Qt::ForegroundRole && !row.hasStoredVersion())
         return row.status == VersionStatus::Candidate ? Theme::current().info : Theme::current().warning;
     return RowModel::data(index, role);
@@ -166,15 +168,23 @@ QString InstanceModel::versionText(const InstanceRow &row)
 
 QString InstanceModel::reasonText(const InstanceRow &row)
 {
+    //: These say why an instance has no configuration.
+    const std::array<QString, waitCauseNames.size()> waits{tr("It is still reading the application."),
+                                                           tr("The application does not exist."),
+                                                           tr("Its token may not read the application."),
+                                                           tr("It cannot get a secret."),
+                                                           {}};
     QStringList sentences = row.reasons;
+    if (row.waitCause && sentences.isEmpty())
+        sentences << waits.at(size_t(*row.waitCause));
     if (row.status == VersionStatus::Refused && !row.refusal.cause.name().empty())
-        //: About an instance. %1: a sentence that says why.
-        sentences << tr("Refused the stored version. %1").arg(instanceFailureText(row.refusal));
+        sentences.insert(row.serves() ? 0 : sentences.size(), instanceFailureText(row.refusal)); // The cause first
     else if (row.status == VersionStatus::Unconfirmed)
         sentences << tr("Its file is current, but its program was not restarted or signalled.");
     if (!row.isTrusted)
         sentences << tr("Its token may not read the application.");
-    return sentences.join(u' ');
+    sentences.removeDuplicates();
+    return sentences.join(u' ').trimmed();
 }
 
 QString InstanceModel::patchesText(const InstanceRow &row) const
