@@ -164,7 +164,7 @@ QStringList rolloutOriginTexts(const Change &change, const QString &begun, qint6
     if (!change.approvedBy.isEmpty())
         lines.first() += u' ' + RolloutView::tr("Approved by %1.").arg(QString::fromUtf8(change.approvedBy.join(", ")));
     if (!change.reason.isEmpty())
-        lines << RolloutView::tr("Reason: %1").arg(QString::fromUtf8(change.reason));
+        lines << RolloutView::tr("Reason for the change: %1").arg(QString::fromUtf8(change.reason));
     return lines;
 }
 
