@@ -4,6 +4,7 @@
 // Needs: long
 
 #include "applicationfiles.h"
+#include "editing/copylinkaction.h"
 #include "editing/form/documenteditor.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
@@ -17,6 +18,7 @@
 #include "pages/applications/instancestab.h"
 #include "pages/applications/rolloutview.h"
 #include "pages/applications/runningdiff.h"
+#include "pages/applications/timelineview.h"
 #include "pagewindow.h"
 #include "planreview.h"
 #include "rejectingproxy.h"
@@ -25,6 +27,7 @@
 #include "signin.h"
 
 #include <QCheckBox>
+#include <QClipboard>
 #include <QComboBox>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -78,8 +81,9 @@ struct Fixture : PageWindow {
     void showStatus() const { page->select(u"/app/shop/status"_s); }
     [[nodiscard]] bool showTimeline() const
     {
-        showRollout();
-        return clickSoon(u"showTimeline"_s);
+        auto *history = page->findChild<TimelineView *>();
+        editor().showTab(history);
+        return history->isVisible();
     }
     [[nodiscard]] bool showsLine(const QString &line) const
     {
@@ -153,6 +157,8 @@ private Q_SLOTS:
     void keepsUnhealthyInstancesListed();
     void showsTwelveInstancesBesideARollout();
     void showsTheProgressOfTurns();
+    void hurriesAWriteIfThePolicyAllowsIt();
+    void copiesALinkToWhatItShows();
     void keepsItsActionsIfANodeListsNoInstances();
     void showsSitesPatchesAndAFloor();
     void explainsAProposalAndOffersWhatTheTokenMayDo();
@@ -188,7 +194,7 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     takePicture(start.dialog(), u"rollout-start"_s);
     QVERIFY(start.send());
     QVERIFY(f.waitForText(u"step 1 of 2"_s));
-    QVERIFY(f.waitForText(u"Reason: new zone"_s));
+    QVERIFY(f.waitForText(u"Reason for the change: new zone"_s));
     QVERIFY(f.waitForText(u"does not reload: shop/web3"_s));
     QVERIFY(f.waitForInstances(InstanceModel::Version, {u"stored"_s, u"stored"_s, u"trying"_s}));
     QCOMPARE(canary.file(), changed);
@@ -446,9 +452,8 @@ void RolloutsTest::showsARefusalWithoutTheRolloutBeforeIt()
     QVERIFY(f.waitForText(u"refused the current version"_s) && f.waitForText(u"shop/web1: Its --verify command"_s)
             && f.waitForText(u"quick fix"_s) && f.hasMark());
     QTRY_VERIFY(!showsText(*f.page, u"Rolled back"_s));
-    QVERIFY(f.waitForInstances(
-        InstanceModel::Reason,
-        {u"Refused the stored version. Its --verify command refused the change with exit code 1."_s}));
+    QVERIFY(
+        f.waitForInstances(InstanceModel::Reason, {u"Its --verify command refused the change with exit code 1."_s}));
 
     QVERIFY(f.showTimeline());
     QTRY_VERIFY(f.showsLine(u"max: 30"_s));
@@ -530,6 +535,62 @@ void RolloutsTest::showsTheProgressOfTurns()
     QTRY_VERIFY(!showsText(*f.page, u"Taking turns"_s));
 }
 
+void RolloutsTest::hurriesAWriteIfThePolicyAllowsIt()
+{
+    KeyFile key;
+    Fixture f;
+    QVERIFY(key.create() && f.node.start(key.options()));
+    createToken(f.node.port(), key, "anonymous", R"({"/": "write"})");
+    QVERIFY(f.connect() && f.rest().put("/app/shop/config?format=yaml", "max: 20\n").status == 201 && f.open());
+    const RunningInstance first(f.node.port(), u"web1"_s);
+    const RunningInstance second(f.node.port(), u"web2"_s);
+    const RunningInstance third(f.node.port(), u"web3"_s);
+    QVERIFY(f.waitForText(u"3 of 3 instance(s) healthy"_s));
+    f.rest().put("/policies/few", R"({"name": "few", "covers": "/srv/shop", "restart_budget": 1})", adminField(key));
+    f.rest().put("/app/shop/config", "max: 30\n");
+    f.showRollout();
+    const InstanceModel &instances = *f.page->findChild<InstanceModel *>();
+    QTRY_VERIFY(instances.index(2, InstanceModel::Reason).data().toString().contains(u"waits for its turn"_s));
+    QTRY_VERIFY(button(*f.page, u"hurry"_s));
+    f.rest().put("/policies/prod", R"({"name": "prod", "covers": "/app/shop"})", adminField(key));
+    QTRY_VERIFY(!button(*f.page, u"hurry"_s) && showsText(*f.page, u"Taking turns"_s));
+    f.rest().remove("/policies/prod", adminField(key));
+
+    QVERIFY(f.clickSoon(u"hurry"_s));
+    const PlanReview review(f.window);
+    QVERIFY(!review.canSend());
+    review.setReason(u"outage"_s);
+    takePicture(review.dialog(), u"instances-hurry"_s);
+    QVERIFY(review.send());
+    QCOMPARE(QJsonDocument::fromJson(f.rest().get("/app/shop/history").body)[0][u"emergency"].toBool(), true);
+    QVERIFY(f.waitForText(u"Stored version on 3 of 3"_s));
+    QCOMPARE(third.file(), "max: 30\n"_ba);
+}
+
+void RolloutsTest::copiesALinkToWhatItShows()
+{
+    Fixture f;
+    QVERIFY(f.beginWithRollout("max: 30\n") && f.waitForText(u"step 1 of 1"_s));
+    QAction &copy = *f.page->findChild<CopyLinkAction *>();
+    const auto link = [&copy] {
+        copy.trigger();
+        return QApplication::clipboard()->text();
+    };
+    const QString shop = u"http://127.0.0.1:%1/ui/#/app/shop"_s.arg(f.node.port());
+    QTRY_VERIFY(copy.isEnabled());
+    QVERIFY(link().startsWith(shop + u"/rollout?version=2"_s));
+    f.editor().views().setCurrentIndex(0);
+    QCOMPARE(link(), shop);
+
+    NodeProcess withoutPage;
+    QVERIFY(withoutPage.start({u"--ui"_s, u"off"_s}));
+    RestClient(withoutPage.port()).put("/app/shop/config?format=yaml", "max: 20\n");
+    f.client.connectTo({*NodeAddress::fromText(u"127.0.0.1:%1"_s.arg(withoutPage.port()))});
+    QVERIFY(f.waitUntilRead());
+    f.showRollout();
+    QVERIFY(f.waitForText(u"No instance is registered"_s) && !copy.isEnabled());
+}
+
 void RolloutsTest::keepsItsActionsIfANodeListsNoInstances()
 {
     Fixture f;
@@ -578,7 +639,9 @@ void RolloutsTest::showsSitesPatchesAndAFloor()
             && f.waitForText(u"Urgent rollout"_s));
     takePicture(f.window, u"rollout-waves"_s);
     QVERIFY(f.waitForText(u"The site us could not be reached"_s));
-    QVERIFY(f.showTimeline() && f.waitForText(u"floor"_s) && f.waitForText(u"A site was lost"_s));
+    QVERIFY(f.waitForText(u"without a live instance: us."_s) && f.waitForText(u"Stored version on 1 of 2"_s));
+    takePicture(f.window, u"instances-lost-site"_s);
+    QVERIFY(f.showTimeline() && f.waitForText(u"A site was lost"_s));
     QTRY_VERIFY(f.showsLine(u"30"_s));
     takePicture(f.window, u"status-floor"_s);
 }

@@ -25,6 +25,7 @@ public:
 
     /// Reads the policy of a resource. Most tokens get no events about policies, so call it again when it matters.
     void read(const std::optional<ResourcePath> &path);
+    [[nodiscard]] const std::optional<Policy> &policy() const { return m_policy; }
     [[nodiscard]] bool needsApproval() const { return m_policy && m_policy->approvals > 0; }
 
 Q_SIGNALS:

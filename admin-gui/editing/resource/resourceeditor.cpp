@@ -241,6 +241,12 @@ bool ResourceEditor::isValid() const
     return isValid;
 }
 
+bool ResourceEditor::mayWriteInEmergency() const
+{
+    const ClusterClient &client = m_context.client;
+    return base() && client.mayWrite(*path()) && (!m_lock->policy() || client.mayBypass(*m_lock->policy()));
+}
+
 JsonEditor &ResourceEditor::json() const
 {
     return m_document->json();

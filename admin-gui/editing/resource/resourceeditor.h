@@ -58,6 +58,7 @@ public:
     [[nodiscard]] bool isEdited() const { return m_session->state().isEdited; }
     [[nodiscard]] QByteArray document() const; ///< Returns the edited text.
     [[nodiscard]] bool isValid() const; ///< If the edited text has an error, goes there.
+    [[nodiscard]] bool mayWriteInEmergency() const; ///< As far as the token and the policy say.
     /// The version that is edited.
     [[nodiscard]] const std::optional<ResourceSnapshot> &base() const { return m_session->state().base; }
     /// Returns the stored schema of an application; null if it has none.

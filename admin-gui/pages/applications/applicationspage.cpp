@@ -4,8 +4,10 @@
 #include "pages/applications/applicationspage.h"
 
 #include "client/transport/clusterclient.h"
+#include "common/api/rollouts/pagelinks.h"
 #include "common/files/formats/format.h"
 #include "common/schema/proposal.h"
+#include "editing/copylinkaction.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/form/patchbar.h"
@@ -15,12 +17,14 @@
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
+#include "editor/jsoneditor.h"
 #include "pages/applications/applicationlist.h"
 #include "pages/applications/compareaction.h"
 #include "pages/applications/instancemodel.h"
 #include "pages/applications/instancesline.h"
 #include "pages/applications/instancestab.h"
 #include "pages/applications/rolloutview.h"
+#include "pages/applications/timelineview.h"
 #include "resource/canonicaljson.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
@@ -28,6 +32,7 @@
 #include "shell/look/symbol.h"
 
 #include <QAction>
+#include <QTabBar>
 #include <QTreeView>
 
 namespace nesoi
@@ -66,13 +71,14 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     , m_newToken(new QAction(symbol(pageId::tokens), {}, this))
     , m_deleteSchema(new QAction(symbol(u"remove"_s), {}, this))
     , m_compare(addCompareAction(*m_browser, m_context))
+    , m_copyLink(new CopyLinkAction(
+          m_context, [this](const std::string &page) { return linkToView(page); }, this))
 {
     ResourceEditor &editor = m_browser->editor();
     auto *watch = new RolloutWatch(m_context.client, &editor);
     connect(&editor, &ResourceEditor::pathChanged, watch, [watch, &editor] { watch->follow(editor.path()); });
     auto *instances = new InstanceModel(m_context, editor, *watch);
     new InstancesLine(editor, *instances);
-    QWidget *schemaTab = editor.addSchemaTab(proposedSchemaText);
     m_rollout = new RolloutView(m_context, editor, *watch, *instances);
     connect(instances, &InstanceModel::changed, this, [instances, &editor] {
         PatchBar::Instances labels;
@@ -81,6 +87,13 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
         editor.views().configuration()->patchBar().setInstances(labels);
     });
     m_instances = new InstancesTab(m_context, editor, *instances, *m_rollout);
+    m_history = new TimelineView(m_context, editor);
+    QWidget *schemaTab = editor.addSchemaTab(proposedSchemaText);
+    QTabBar &tabs = *editor.views().tabBar();
+    tabs.moveTab(editor.views().indexOf(&editor.json()), tabs.count() - 1);
+    tabs.setStyleSheet(u"QTabBar::tab { padding: 7px; }"_s); // Five tabs must fit into a small window.
+    editor.views().setElideMode(Qt::ElideRight);
+    editor.views().setUsesScrollButtons(false);
     connect(&m_rollout->watch(), &RolloutWatch::changed, this, [this, &editor, schemaTab] {
         // Compat(0.1.0): a node without rollouts has no schemas either.
         if (const auto status = m_rollout->watch().reading().status; status != RolloutWatch::Status::Unread)
@@ -94,7 +107,7 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     });
     m_newToken->setObjectName(u"applications.newToken"_s);
     m_browser->list().view().addAction(m_newToken);
-    editor.addMoreActions({m_newToken, m_deleteSchema});
+    editor.addMoreActions({m_copyLink, m_newToken, m_deleteSchema});
     connect(m_newToken, &QAction::triggered, this, [this] {
         const QString application = QString::fromLatin1(m_browser->editor().path()->text());
         m_context.create({pageId::tokens, application});
@@ -134,10 +147,24 @@ void ApplicationsPage::create()
     m_browser->operations().create(ResourcePath::applications(), "{\"config\": {}}");
 }
 
+/// Returns the link to what the editor shows. page: the URL of the web page.
+std::string ApplicationsPage::linkToView(const std::string &page) const
+{
+    const std::string path = m_browser->editor().path()->text().toStdString();
+    const RolloutWatch::Reading &reading = m_rollout->watch().reading();
+    if (m_rollout->isVisible() && reading.proposal)
+        return linkToRollout(page, path, asStd(reading.proposal->id));
+    if (m_rollout->isVisible() && reading.rollout)
+        return linkToRollout(page, path, asStd(reading.rollout->proposal), asStd(reading.rollout->version()));
+    return m_history->isVisible() ? linkToHistory(page, path)
+                                  : linkToResource(page, m_instances->isVisible() ? path + "/instances" : path);
+}
+
 void ApplicationsPage::enableActions()
 {
     const ClusterClient &client = m_context.client;
     const std::optional<ResourcePath> &path = m_browser->editor().path();
+    m_copyLink->setHasTarget(path.has_value());
     // Only clusters with a key have tokens.
     m_newToken->setEnabled(path && client.ownToken() && client.mayWrite(ResourcePath::tokens()));
     m_deleteSchema->setEnabled(path && !m_browser->editor().schema().isNull()
@@ -149,7 +176,7 @@ QList<PageEntry> ApplicationsPage::entries() const
     QList<PageEntry> entries = m_browser->entries();
     using Menu = WindowMenus::Menu;
     entries += {{Menu::File, m_rollout->startAction()}, {Menu::File, m_newToken}, {Menu::Edit, m_deleteSchema}};
-    entries.append({Menu::File, m_compare});
+    entries += {{Menu::File, m_compare}, {Menu::Edit, m_copyLink}};
     return entries;
 }
 

@@ -7,14 +7,17 @@
 
 #include <QWidget>
 
+#include <string>
+
 namespace nesoi
 {
 
+class CopyLinkAction;
 class InstancesTab;
 class ResourceBrowser;
 class RolloutView;
 
-/// Lists all applications and shows the configuration, the schema and the instances of the selected one.
+/// Lists all applications and shows the configuration, the instances, the history and the schema of the selected one.
 class ApplicationsPage : public QWidget
 {
     Q_OBJECT
@@ -36,14 +39,17 @@ public:
 private:
     void retranslate();
     void enableActions();
+    [[nodiscard]] std::string linkToView(const std::string &page) const;
 
     PageContext m_context;
     ResourceBrowser *m_browser;
     QAction *m_newToken; ///< Creates a token for the shown application.
     QAction *m_deleteSchema;
     QAction *m_compare;
+    CopyLinkAction *m_copyLink;
     RolloutView *m_rollout = nullptr;
     InstancesTab *m_instances = nullptr;
+    QWidget *m_history = nullptr;
 };
 
 } // namespace nesoi

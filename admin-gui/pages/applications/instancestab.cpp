@@ -14,17 +14,16 @@
 #include "pages/applications/instancemodel.h"
 #include "pages/applications/rolloutview.h"
 #include "pages/applications/runningdiff.h"
-#include "pages/applications/timelineview.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QHeaderView>
+#include <QMap>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSplitter>
-#include <QToolButton>
 #include <QTreeView>
 
 #include <algorithm>
@@ -41,14 +40,14 @@ InstancesTab::InstancesTab(PageContext &context, ResourceEditor &editor, Instanc
     , m_rollout(rollout)
     , m_problems(named("applicationProblems", new Label(Label::Rank::Warning, this)))
     , m_restore(named("restoreWorking", new QPushButton(this)))
+    , m_showsDifference(named("showDifference", new QPushButton(this)))
+    , m_hurry(named("hurry", new QPushButton(this)))
     , m_turnsText(new Label(Label::Rank::Body, this))
     , m_turns(new QProgressBar(this))
     , m_list(new QTreeView(this))
+    , m_reason(named("instanceReason", new Label(Label::Rank::Body, this)))
     , m_difference(new RunningDiff(context.client, editor, instances, rollout, this))
-    , m_timeline(new TimelineView(context, editor, this))
     , m_caveat(new Label(Label::Rank::Hint, this))
-    , m_showsDifference(named("showDifference", new QToolButton(this)))
-    , m_showsTimeline(named("showTimeline", new QToolButton(this)))
 {
     createList();
     createLayout();
@@ -67,24 +66,28 @@ void InstancesTab::createList()
     m_list->header()->setMaximumSectionSize(200);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(InstanceModel::Reason, QHeaderView::Stretch);
+    connect(m_list->header(), &QHeaderView::sectionResized, this, &InstancesTab::showReason);
+    connect(m_list->selectionModel(), &QItemSelectionModel::selectionChanged, this, &InstancesTab::showReason);
 }
 
 void InstancesTab::createLayout()
 {
     m_turns->setTextVisible(false);
     m_showsDifference->setCheckable(true);
-    m_showsTimeline->setCheckable(true);
+    auto *instances = new QWidget(this);
+    boxColumn(4, {{m_list, 1}, m_reason}, instances);
     auto *splitter = new QSplitter(Qt::Vertical, this);
     splitter->setChildrenCollapsible(false);
-    for (QWidget *part : QWidgetList{m_list, m_difference, m_timeline})
-        splitter->addWidget(part);
-    splitter->setSizes({1000, 1500, 3000}); // Only the proportions count.
+    splitter->addWidget(instances);
+    splitter->addWidget(m_difference);
+    splitter->setSizes({1000, 1500}); // Only the proportions count.
     boxColumn(6,
-              {boxRow(8, {{m_problems, 1}, m_restore}),
+              {m_problems,
                &m_rollout,
-               boxRow(12, {{m_turnsText, 1}, {m_turns, 1}}),
+               boxRow(12, {{m_turnsText, 2}, {m_turns, 1}}),
+               boxRow(8, {m_restore, m_showsDifference, m_hurry, freeSpace}),
                {splitter, 1},
-               boxRow(6, {{m_caveat, 1}, m_showsDifference, m_showsTimeline})},
+               m_caveat},
               this)
         ->setContentsMargins(0, 10, 0, 0);
     m_editor.views().addPage(this, [this] {
@@ -102,13 +105,9 @@ void InstancesTab::connectSignals()
             [this] { m_showsDifference->setChecked(false); });
     connect(&m_rollout, &RolloutView::wanted, this, [this] { m_editor.showTab(this); });
     connect(&m_rollout, &RolloutView::changed, this, &InstancesTab::refresh);
-    for (const auto &[one, other] :
-         {std::pair(m_showsDifference, m_showsTimeline), {m_showsTimeline, m_showsDifference}})
-        connect(one, &QToolButton::toggled, this, [this, other = other](bool isChecked) {
-            if (isChecked)
-                other->setChecked(false);
-            showPanes();
-        });
+    connect(&m_editor, &ResourceEditor::policyChanged, this, &InstancesTab::showTurns);
+    connect(m_showsDifference, &QPushButton::toggled, this, &InstancesTab::showDifference);
+    connect(m_hurry, &QPushButton::clicked, this, &InstancesTab::hurry);
     connect(m_restore, &QPushButton::clicked, this, [this] {
         review(PlanTarget::of(m_context),
                workingVersionPlan(*m_editor.path(), StatusWatch::of(m_context.client).report()), *this);
@@ -123,10 +122,8 @@ void InstancesTab::retranslate()
 {
     m_list->setAccessibleName(tr("Instances"));
     m_restore->setText(tr("Restore Working Version…"));
-    //: Button: shows how two versions of a configuration differ.
-    m_showsDifference->setText(tr("Difference"));
-    //: Button: shows the changes and rollouts of an application.
-    m_showsTimeline->setText(tr("Timeline"));
+    //: Button: gives a change to all instances at once, instead of one after the other.
+    m_hurry->setText(tr("Hurry…"));
     m_instances.retranslate();
     refresh();
 }
@@ -152,7 +149,8 @@ void InstancesTab::refresh()
     m_editor.views().showTitles();
     showProblems();
     showTurns();
-    showPanes();
+    showReason();
+    showDifference();
 }
 
 void InstancesTab::showProblems()
@@ -165,26 +163,43 @@ void InstancesTab::showProblems()
                                 problems.isEmpty() ? QIcon() : StatusLook::of(problems.first()).icon);
     if (!m_rollout.isHidden())
         problems.removeIf([](const auto &entry) { return entry.isOneOf({RolloutRolledBack, ProposalFailed}); });
-    QStringList lines;
-    QSet<QByteArray> services; // Each gets only its worst entry, because the list has the causes.
-    for (const AttentionEntry &entry : std::as_const(problems)) {
-        if (entry.path != path() && services.contains(entry.path))
-            continue;
-        services << entry.path;
-        const QString subject = entry.path == path() ? QString() : QString(StatusTexts::subject(entry) + u": "_s);
-        lines << subject + StatusTexts::describe(entry).summary;
+    QStringList sentences{lostSitesText()};
+    if (!problems.isEmpty()) {
+        AttentionEntry worst = problems.first();
+        worst.details.remove(u"action"); // The list has it for each instance.
+        const QString subject = worst.path == path() ? QString() : QString(StatusTexts::subject(worst) + u": "_s);
+        sentences << subject + StatusTexts::describe(worst).summary;
     }
+    if (problems.size() > 1)
+        //: After the worst problem of an application. “Overview” is a page.
+        sentences << tr("See the Overview for more.");
     const bool isCritical = !problems.isEmpty() && problems.first().severity == AttentionEntry::Severity::Critical;
     m_problems->setRank(isCritical ? Label::Rank::Problem : Label::Rank::Warning);
-    m_problems->showText(joinFirst(lines, u"\n"_s, 3));
+    m_problems->showText(sentences.join(u' ').trimmed());
     m_restore->setVisible(status.workingVersionOf(path()) > 0 && m_context.client.mayWrite(*m_editor.path()));
+}
+
+/// Names the sites in which all instances are dead or unhealthy, unless that is true of the whole application.
+QString InstancesTab::lostSitesText() const
+{
+    QMap<QString, bool> sites; // Whether they are alive
+    for (const InstanceRow &row : m_instances.rows()) {
+        if (row.counts() && !row.site.isEmpty() && !m_instances.report().isDown)
+            sites[row.site] |= !row.isDead() && row.state != InstanceState::Unhealthy;
+    }
+    const QStringList lost = sites.keys(false);
+    //: %1: names of sites, such as data centres.
+    const QString text = tr("%Ln site(s) without a live instance: %1.", nullptr, int(lost.size()));
+    return lost.isEmpty() ? QString() : text.arg(joinFirst(lost, u", "_s, 3));
 }
 
 void InstancesTab::showTurns()
 {
-    const int waiting = m_instances.count([](const InstanceRow &row) { return row.turn == TurnState::Waiting; });
-    const int trying = m_instances.count(
-        [](const InstanceRow &row) { return row.turn == TurnState::Trying || row.turn == TurnState::Retrying; });
+    const auto count = [this](TurnState turn) {
+        return m_instances.count([turn](const InstanceRow &row) { return row.turn == turn && !row.isDead(); });
+    };
+    const int waiting = count(TurnState::Waiting);
+    const int trying = count(TurnState::Trying) + count(TurnState::Retrying);
     const int done = m_instances.count([](const InstanceRow &row) {
         return row.hasStoredVersion() && row.turn != TurnState::Trying && row.turn != TurnState::Retrying;
     });
@@ -195,15 +210,42 @@ void InstancesTab::showTurns()
     m_turns->setAccessibleName(text);
     m_turns->setMaximum(done + trying + waiting);
     m_turns->setValue(done);
+    m_hurry->setVisible(waiting + count(TurnState::Held) > 0 && m_editor.mayWriteInEmergency());
 }
 
-void InstancesTab::showPanes()
+/// Repeats a reason for which its column is too narrow: that of the selected instance, or else the first one.
+void InstancesTab::showReason()
 {
-    const bool hasDifference = m_difference->exists();
-    m_showsDifference->setEnabled(hasDifference);
-    m_difference->setVisible(hasDifference && m_showsDifference->isChecked());
+    constexpr int maxMeasuredRows = 100;
+    const QModelIndexList selected = m_list->selectionModel()->selectedRows();
+    const int first = selected.isEmpty() ? 0 : selected.first().row();
+    const int end = selected.isEmpty() ? maxMeasuredRows : first + 1;
+    for (int row = first; row < std::min(end, m_instances.rowCount()); ++row) {
+        const QModelIndex reason = m_instances.index(row, InstanceModel::Reason);
+        if (m_list->sizeHintForIndex(reason).width() > m_list->columnWidth(InstanceModel::Reason))
+            return m_reason->showText(m_instances.at(row).name + u": "_s + reason.data().toString());
+    }
+    m_reason->hide();
+}
+
+void InstancesTab::showDifference()
+{
+    const bool isShown = m_showsDifference->isChecked();
+    //: Button: shows or hides how two versions of a configuration differ.
+    m_showsDifference->setText(isShown ? tr("Hide Difference") : tr("Show Difference"));
+    m_showsDifference->setVisible(m_difference->exists());
+    m_difference->setVisible(m_difference->exists() && isShown);
     m_difference->refresh();
-    m_timeline->setVisible(m_showsTimeline->isChecked());
+}
+
+void InstancesTab::hurry()
+{
+    QStringList risks;
+    if (m_instances.count([](const InstanceRow &row) { return row.turn == TurnState::Held; }) > 0)
+        risks << tr("This version has failed on its canaries. If it is bad, the whole service will fail.");
+    if (const RolloutWatch::Reading &reading = m_rollout.watch().reading(); reading.isRunning() || reading.isWaiting())
+        risks << PlanEffects::tr("This ends the rollout that is running or waiting for this application.");
+    review(PlanTarget::of(m_context), RolloutPlans::hurry(*m_editor.path(), m_rollout.stored(), risks), *this);
 }
 
 /// Returns why instances may be missing from the list.

@@ -9,7 +9,6 @@
 
 class QProgressBar;
 class QPushButton;
-class QToolButton;
 class QTreeView;
 
 namespace nesoi
@@ -20,10 +19,9 @@ class Label;
 class ResourceEditor;
 class RolloutView;
 class RunningDiff;
-class TimelineView;
 
 /// The tab "Instances" of the application in an editor: its problems, its rollout, and what each instance runs. The
-/// difference and the timeline open on demand. The tab adds itself to the editor.
+/// difference opens on demand. The tab adds itself to the editor.
 class InstancesTab : public QWidget
 {
     Q_OBJECT
@@ -43,7 +41,10 @@ private:
     void refresh();
     void showProblems();
     void showTurns();
-    void showPanes();
+    void showReason();
+    void showDifference();
+    void hurry();
+    [[nodiscard]] QString lostSitesText() const;
     [[nodiscard]] QString caveat() const;
     [[nodiscard]] QByteArray path() const; ///< Of the application. Empty: none is open.
 
@@ -53,14 +54,14 @@ private:
     RolloutView &m_rollout;
     Label *m_problems;
     QPushButton *m_restore;
+    QPushButton *m_showsDifference;
+    QPushButton *m_hurry;
     Label *m_turnsText;
     QProgressBar *m_turns;
     QTreeView *m_list;
+    Label *m_reason;
     RunningDiff *m_difference;
-    TimelineView *m_timeline;
     Label *m_caveat;
-    QToolButton *m_showsDifference;
-    QToolButton *m_showsTimeline;
 };
 
 } // namespace nesoi

@@ -5,6 +5,7 @@
 
 #include "client/catalog/catalogrows.h"
 #include "client/jobs/applicationfile.h"
+#include "store/entitytag.h"
 
 namespace nesoi
 {
@@ -75,6 +76,31 @@ Plan RolloutPlans::abort(const Rollout &rollout, const QByteArray &candidate, co
     plan.verdict = tr("Only the instances that are trying the change are rolled back. The application stays as it is.");
     if (rollout.maxUnavailable) // Compat(0.2.0): without it, all instances return at once.
         plan.notes << tr("Healthy instances are rolled back in batches, so that the service stays available.");
+    return plan;
+}
+
+Plan RolloutPlans::hurry(const ResourcePath &application, const ResourceSnapshot &seen, const QStringList &risks)
+{
+    //: %1: path of an application.
+    Plan plan{.title = tr("Hurry the change of %1").arg(QString::fromLatin1(application.text())),
+              .paths = {application}};
+    plan.button = tr("Give It to All Now");
+    plan.verdict = tr("All instances get the stored version at once, so the service may be interrupted. This is an "
+                      "emergency write.");
+    plan.needsReason = plan.hidesTexts = plan.isIndivisible = true;
+    plan.doneText = [](int) { return QString(); }; // The tab says what becomes of it.
+    plan.decide = [seen, risks](const PlanStep &step) {
+        if (!isSameEtag(step.now().etag, seen.etag))
+            return step.refuse(tr("This resource has been changed in the meantime."));
+        for (const QString &risk : risks)
+            step.warn(risk);
+        step.write(step.now().text);
+    };
+    plan.request = [](const PlanItem &item) {
+        ApiRequest request = makeWriteRequest(item.path, item.text, item.before.etag, item.before.text);
+        request.isEmergency = true;
+        return request;
+    };
     return plan;
 }
 

@@ -12,7 +12,7 @@
 namespace nesoi
 {
 
-/// The plans that judge proposals and end rollouts. The review shows what they do to the application.
+/// The plans that judge proposals, end rollouts and skip turns. The review shows what they do to the application.
 class RolloutPlans
 {
     Q_DECLARE_TR_FUNCTIONS(nesoi::RolloutPlans)
@@ -25,6 +25,9 @@ public:
     /// application.
     [[nodiscard]] static Plan promote(const Rollout &rollout, const QByteArray &candidate, const ResourceSnapshot &now);
     [[nodiscard]] static Plan abort(const Rollout &rollout, const QByteArray &candidate, const ResourceSnapshot &now);
+    /// Stores the version that the user has seen again as an emergency write, so that all instances get it at once.
+    [[nodiscard]] static Plan hurry(const ResourcePath &application, const ResourceSnapshot &seen,
+                                    const QStringList &risks);
 };
 
 } // namespace nesoi

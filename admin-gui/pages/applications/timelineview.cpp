@@ -5,6 +5,7 @@
 
 #include "client/catalog/catalog.h"
 #include "client/catalog/statuswatch.h"
+#include "editing/form/documenteditor.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/versiondiff.h"
@@ -23,9 +24,8 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-TimelineView::TimelineView(PageContext &context, ResourceEditor &editor, QWidget *parent)
-    : QWidget(parent)
-    , m_context(context)
+TimelineView::TimelineView(PageContext &context, ResourceEditor &editor)
+    : m_context(context)
     , m_list(named("timeline", new VersionList(context.client, this)))
     , m_gaps(new Label(Label::Rank::Hint, this))
     , m_author(new Label(Label::Rank::Body, this))
@@ -37,7 +37,9 @@ TimelineView::TimelineView(PageContext &context, ResourceEditor &editor, QWidget
     m_list->hideColumn(VersionModel::Resource);
     m_list->showRollouts();
     QLayout *origin = boxRow(8, {{boxColumn(0, {m_author, m_failure}), 1}, m_goBack});
-    boxColumn(4, {{m_list, 2}, m_gaps, origin, {m_difference, 3}}, this);
+    boxColumn(4, {{m_list, 2}, m_gaps, origin, {m_difference, 3}}, this)->setContentsMargins(0, 10, 0, 0);
+    //: Title of a tab: the changes and rollouts of an application.
+    editor.views().addPage(this, [] { return tr("History"); });
     connect(&editor, &ResourceEditor::pathChanged, this, [this, &editor] {
         m_hasUserChosen = false;
         if (editor.path())

@@ -18,13 +18,14 @@ struct ShownVersion;
 class VersionDiff;
 class VersionList;
 
-/// The changes and rollouts of the application in an editor, with the difference of the selected one.
+/// The tab "History" of the application in an editor: its changes and rollouts, with the difference of the selected
+/// one. The tab adds itself to the editor.
 class TimelineView : public QWidget
 {
     Q_OBJECT
 
 public:
-    TimelineView(PageContext &context, ResourceEditor &editor, QWidget *parent); ///< context: must outlive this object.
+    TimelineView(PageContext &context, ResourceEditor &editor); ///< context: must outlive this object.
 
 private:
     void showDifference();

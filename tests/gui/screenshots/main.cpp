@@ -210,15 +210,13 @@ bool Photographer::takeRollout()
     // The start is refused until the instance has registered.
     bool isGood = ConsoleFixture::waitUntil([&] { return start() == 201; }) && ConsoleFixture::waitUntil(isTakenBack);
     DocumentEditor &tabs = editor().views();
-    tabs.setCurrentIndex(tabs.count() - 1);
+    tabs.setCurrentIndex(1);
     const RolloutWatch &watch = editor().findChild<RolloutView *>()->watch();
     const auto isShown = [&] { return watch.reading().etag == rest.get("/app/shop/rollout").field("ETag"); };
     isGood = isGood && ConsoleFixture::waitUntil(isShown);
     isGood = take(u"rollout"_s) && isGood;
-    auto &timeline = *editor().findChild<QAbstractButton *>(u"showTimeline"_s);
-    timeline.click();
+    tabs.setCurrentIndex(2);
     isGood = take(u"timeline"_s) && isGood;
-    timeline.click();
     tabs.setCurrentIndex(tabs.count() - 2);
     isGood = take(u"schema"_s) && isGood;
     tabs.setCurrentIndex(0);
