@@ -5,6 +5,8 @@
 
 #include "client/catalog/catalog.h"
 #include "common/api/instances/hostattributes.h"
+#include "common/api/rollouts/pagelinks.h"
+#include "editing/copylinkaction.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
@@ -133,10 +135,13 @@ void ServicesPage::makeActions()
     action(Action::New)->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_N);
     action(Action::Delete)->setShortcut(QKeySequence::Delete);
     action(Action::Delete)->setShortcutContext(Qt::WidgetShortcut); // Elsewhere, Del deletes hosts or characters.
+    const auto link
+        = [this](const std::string &page) { return linkToResource(page, "/srv/" + m_scope.service.toStdString()); };
+    m_copyLink = new CopyLinkAction(m_context, link, this);
     auto *separator = new QAction(this);
     separator->setSeparator(true);
     m_services->view().addActions({action(Action::New), m_browser->action(ResourceBrowser::Action::ShowRelated),
-                                   separator, action(Action::Export), action(Action::Delete)});
+                                   m_copyLink, separator, action(Action::Export), action(Action::Delete)});
     m_hosts->view().addActions({action(Action::OpenInBrowser), action(Action::TakeOut), action(Action::PutBack)});
 }
 
@@ -226,7 +231,7 @@ QList<PageEntry> ServicesPage::entries() const
     entries += {{Menu::File, action(Action::Export)},        {Menu::Edit, action(Action::Delete)},
                 {Menu::Edit, action(Action::DeleteExpired)}, {Menu::Edit, action(Action::TakeOut)},
                 {Menu::Edit, action(Action::PutBack)},       {Menu::Go, action(Action::ShowExpired)},
-                {Menu::Go, action(Action::OpenInBrowser)}};
+                {Menu::Go, action(Action::OpenInBrowser)},   {Menu::Edit, m_copyLink}};
     return entries;
 }
 
@@ -294,6 +299,7 @@ void ServicesPage::showHosts(const HostModel::Scope &scope)
     m_browser->showNothing();
     m_hosts->setScope(scope);
     m_header->setScope(scope);
+    m_copyLink->setHasTarget(!scope.service.isEmpty());
     m_right->setCurrentIndex(scope == HostModel::Scope() ? 0 : 1);
     showEditor();
     updateExpired();

@@ -21,6 +21,7 @@ class QUrl;
 namespace nesoi
 {
 
+class CopyLinkAction;
 class EmptyState;
 class HostList;
 class Label;
@@ -102,6 +103,7 @@ private:
     ServiceList *m_services;
     QToolButton *m_expired; ///< Shows the expired hosts of all services. Hidden if there are none.
     QToolButton *m_deleteExpired;
+    CopyLinkAction *m_copyLink = nullptr;
     QStackedWidget *m_right;
     EmptyState *m_nothing; ///< Shown if no service or several services are selected.
     ServiceHeader *m_header;
