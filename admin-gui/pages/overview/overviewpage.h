@@ -3,9 +3,13 @@
 
 #pragma once
 
+#include "client/catalog/statuswatch.h"
 #include "editing/pagecontext.h"
 
+#include <QTimer>
 #include <QWidget>
+
+#include <map>
 
 class QLabel;
 class QPushButton;
@@ -13,13 +17,14 @@ class QPushButton;
 namespace nesoi
 {
 
-struct AttentionEntry;
 class Label;
 class StatusList;
+struct Tile;
+class TileList;
 class VersionList;
 
-/// Shows what the person on call needs: problems and rollouts, and then the recent changes. Each of them links to a
-/// page with details.
+/// Shows what the person on call needs: problems and rollouts, what runs, and then the recent changes. Each of them
+/// links to a page with details. An empty cluster gets the first steps instead.
 class OverviewPage : public QWidget
 {
     Q_OBJECT
@@ -28,11 +33,20 @@ public:
     /// The objects that context refers to must outlive the page.
     explicit OverviewPage(PageContext context, QWidget *parent = nullptr);
 
+protected:
+    void hideEvent(QHideEvent * /*event*/) override { m_watches.clear(); }
+
 private:
     void createLayout();
+    void addFirstStep(const QString &page, const QString &action, const std::function<QStringList()> &texts);
+    void createFirstSteps();
     void connectSignals();
     void showCluster();
     void showStatus();
+    void showTilesSoon();
+    void showNodes();
+    void showApplications();
+    [[nodiscard]] Tile tileOf(const QByteArray &application);
     void showChanges();
     void acknowledge(const AttentionEntry &entry);
     void openChange(const QModelIndex &index);
@@ -47,9 +61,17 @@ private:
     QLabel *m_verdictIcon;
     Label *m_verdict; ///< Says that all is well, or why the list may lack something.
     QPushButton *m_signIn;
+    Label *m_nodesTitle;
+    TileList *m_nodes;
+    Label *m_applicationsTitle;
+    Label *m_applicationsHint;
+    TileList *m_applications;
+    QWidget *m_firstSteps;
     Label *m_changesTitle;
     Label *m_changesSummary;
     VersionList *m_changes;
+    std::map<QByteArray, StatusWatch> m_watches; ///< The instances of each application that has a visible tile.
+    QTimer m_tilesTimer;
 };
 
 } // namespace nesoi
