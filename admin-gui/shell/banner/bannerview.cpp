@@ -77,7 +77,7 @@ BannerView::BannerView(const Banner &banner, QWidget *parent)
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_reason->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
-    boxRow(12, {m_icon, {m_texts, 1}, m_buttons, m_others, m_dismiss}, this)->setContentsMargins(14, 10, 10, 10);
+    boxRow(12, {m_icon, {m_texts, 1}, m_buttons, m_others, m_dismiss}, this)->setContentsMargins(14, 6, 10, 6);
     onEvents(*this, {QEvent::PaletteChange}, [this] { showIcon(); });
     keepTranslated(*this, [this] { retranslate(); });
     setBanner(banner);

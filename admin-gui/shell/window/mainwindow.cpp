@@ -100,8 +100,7 @@ void MainWindow::createLayout()
     m_centre->addWidget(m_waiting);
     m_centre->addWidget(m_pageStack);
 
-    auto *around = boxColumn(0, {m_banners});
-    around->setContentsMargins(16, 12, 16, 0);
+    m_banners->setContentsMargins(16, 0, 16, 12); // Below the page, so that a message does not move it.
     auto *over = new QGridLayout; // m_toasts lies over m_centre.
     over->addWidget(m_centre, 0, 0);
     over->addWidget(m_toasts, 0, 0, Qt::AlignHCenter | Qt::AlignBottom);
@@ -111,7 +110,7 @@ void MainWindow::createLayout()
     m_banners->setPaged();
 
     setCentralWidget(new QWidget(this));
-    boxColumn(0, {m_band, {boxRow(0, {m_sidebar, {boxColumn(0, {around, {over, 1}}), 1}}), 1}}, centralWidget());
+    boxColumn(0, {m_band, {boxRow(0, {m_sidebar, {boxColumn(0, {{over, 1}, m_banners}), 1}}), 1}}, centralWidget());
     m_band->hide();
     m_toasts->raise();
 }
