@@ -171,7 +171,6 @@ void ServicesPage::createLayout()
     m_splitter->addWidget(m_services);
     m_splitter->addWidget(m_right);
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->setStretchFactor(1, 1);
     m_splitter->setSizes({360, 680});
     m_browser->setEditorBelow();
     m_browser->setParentList(m_services);
@@ -208,8 +207,10 @@ void ServicesPage::connectSignals()
     connect(m_hosts, &ResourceList::selectionChanged, this, &ServicesPage::enableActions);
     connect(&m_browser->editor(), &ResourceEditor::read, this, &ServicesPage::enableActions);
     connect(&m_browser->editor(), &ResourceEditor::pathChanged, this, &ServicesPage::showEditor);
-    for (const auto signal : {&TableSignals::inserted, &TableSignals::removed, &TableSignals::changed})
-        connect(&m_context.catalog.services(), signal, this, &ServicesPage::showEditor);
+    onEvents(*m_hosts, {QEvent::Resize}, [&view = m_hosts->view()] { // The form must not cover its own row.
+        if (view.selectionModel()->hasSelection())
+            view.scrollTo(view.currentIndex());
+    });
     connect(m_problems, &ServiceProblems::placeChosen, this, m_context.open);
     connect(&m_context.catalog.hosts(), &TableSignals::changed, this, &ServicesPage::hostsChanged);
     connect(&m_context.catalog.hosts(), &TableSignals::changed, this, &ServicesPage::enableSwitches);
@@ -343,11 +344,10 @@ void ServicesPage::updateExpired()
     m_deleteExpired->setVisible(m_scope.isExpired);
 }
 
-/// Hides the editor if the service has no hosts and none is open.
+/// Lets the list of hosts fill the page until a host is open.
 void ServicesPage::showEditor()
 {
-    m_browser->splitter().widget(1)->setVisible(serviceHasHosts(m_context.catalog, m_scope.service)
-                                                || m_browser->editor().path());
+    m_browser->splitter().widget(1)->setVisible(m_browser->editor().path().has_value());
 }
 
 /// Folds away the form of a host that `nesoi run` has registered, so that the states in the list get the room.
