@@ -116,7 +116,6 @@ void ResourceBrowser::createLayout()
     boxColumn(0, {m_editor}, right)->setContentsMargins(8, 0, 0, 0);
     m_splitter->addWidget(right);
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->setStretchFactor(1, 1);
     m_splitter->setSizes({340, 620});
     boxColumn(0, {m_splitter}, this);
     forwardFocus(*this, *m_list);
@@ -132,6 +131,7 @@ void ResourceBrowser::setEditorBelow()
 {
     m_splitter->setOrientation(Qt::Vertical);
     m_editor->parentWidget()->layout()->setContentsMargins(0, 8, 0, 0);
+    m_splitter->setStretchFactor(1, 1);
     m_splitter->setSizes({190, 410});
 }
 

@@ -9,6 +9,8 @@
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -25,13 +27,20 @@ ResourceHeader::ResourceHeader(QWidget *parent)
     , m_by(named("author", new ElidedLabel(Label::Rank::Hint, this)))
     , m_title(boxRow(10, {m_name, m_remark, freeSpace}))
     , m_buttons(boxRow(8, {}))
+    , m_top(boxRow(8, {{m_title, 1}, m_buttons}))
 {
     m_facts->hide();
     m_by->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_title->setAlignment(m_name, Qt::AlignBaseline);
     m_title->setAlignment(m_remark, Qt::AlignBaseline);
     // The author is elided before the others.
-    boxColumn(4, {boxRow(12, {{m_title, 1}, m_buttons}), boxRow(18, {m_path, m_facts, m_updated, {m_by, 1}})}, this);
+    boxColumn(4, {m_top, boxRow(18, {m_path, m_facts, m_updated, {m_by, 1}})}, this);
+    m_buttons->setAlignment(Qt::AlignLeft);
+    onEvents(*this, {QEvent::Resize, QEvent::LayoutRequest}, [this] {
+        const int title = std::min(m_title->sizeHint().width(), 20 * fontMetrics().height());
+        const bool fits = title + m_top->spacing() + m_buttons->sizeHint().width() <= width();
+        m_top->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    });
     m_tick.setSingleShot(true);
     onEvents(*this, {QEvent::Show}, [this] { showState(); });
     connect(&m_tick, &QTimer::timeout, this, &ResourceHeader::showState);
@@ -72,6 +81,12 @@ void ResourceHeader::addMark(QWidget *mark)
 void ResourceHeader::addButton(QWidget *button, const QWidget *before)
 {
     m_buttons->insertWidget(m_buttons->indexOf(before), button);
+}
+
+QSize ResourceHeader::minimumSizeHint() const
+{
+    return {std::max(m_title->minimumSize().width(), m_buttons->minimumSize().width()),
+            QWidget::minimumSizeHint().height()};
 }
 
 void ResourceHeader::showState()

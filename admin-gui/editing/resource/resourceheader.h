@@ -32,6 +32,8 @@ public:
     void addMark(QWidget *mark); ///< Directly after the name.
     void addButton(QWidget *button, const QWidget *before = nullptr); ///< before: null adds it at the end.
 
+    [[nodiscard]] QSize minimumSizeHint() const override;
+
 private:
     void showState();
 
@@ -45,6 +47,7 @@ private:
     ElidedLabel *m_by;
     QHBoxLayout *m_title;
     QHBoxLayout *m_buttons;
+    QHBoxLayout *m_top; ///< Becomes a column if the title and the buttons do not fit side by side.
     QTimer m_tick; ///< Updates the text that says how long ago the resource was changed.
 };
 

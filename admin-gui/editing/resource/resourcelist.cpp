@@ -79,6 +79,7 @@ ResourceList::ResourceList(ClusterClient &client, const Catalog &catalog, TableM
 
 void ResourceList::createLayout()
 {
+    setMinimumWidth(10 * fontMetrics().height());
     m_view->setRootIsDecorated(false);
     m_view->setUniformRowHeights(true); // Otherwise, Qt would measure each of 100,000 rows.
     m_view->setAllColumnsShowFocus(true);
@@ -125,6 +126,14 @@ void ResourceList::setWidths(int stretched, const QList<int> &fitted)
     m_view->header()->setSectionResizeMode(stretched, QHeaderView::Stretch);
     for (const int column : fitted)
         m_view->header()->setSectionResizeMode(column, QHeaderView::ResizeToContents);
+}
+
+void ResourceList::hideBelowWidth(int column, int lineHeights)
+{
+    onEvents(*this, {QEvent::Resize, QEvent::Show}, [this, column, lineHeights] {
+        m_view->setColumnHidden(column, width() < lineHeights * fontMetrics().height());
+        m_view->header()->setSectionResizeMode(column, QHeaderView::ResizeToContents); // A saved layout may lack it.
+    });
 }
 
 void ResourceList::connectSignals()

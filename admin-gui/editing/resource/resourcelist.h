@@ -101,6 +101,8 @@ protected:
     /// stretched: this column uses the rest of the width. fitted: these columns are as wide as their content.
     void setWidths(int stretched, const QList<int> &fitted);
 
+    /// Hides a column while the list is narrower than this many heights of a line, so that the names keep their room.
+    void hideBelowWidth(int column, int lineHeights);
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:

@@ -53,6 +53,8 @@ ServiceList::ServiceList(ClusterClient &client, const Catalog &catalog, Drafts &
 {
     view().setItemDelegate(new ServiceDelegate(drafts, StatusWatch::of(client), view()));
     setWidths(ServiceModel::Name, {ServiceModel::Hosts, ServiceModel::Alive});
+    hideBelowWidth(ServiceModel::Hosts, 17);
+    hideBelowWidth(ServiceModel::Alive, 13);
     view().setColumnHidden(ServiceModel::Updated, true); // ServiceHeader shows it for the selected service.
     view().header()->setSectionResizeMode(ServiceModel::Master, QHeaderView::Stretch); // Names may be long.
     view().setColumnHidden(ServiceModel::Master, true);

@@ -112,12 +112,17 @@ void ConnectionChip::paintEvent(QPaintEvent * /*event*/)
 
     QRect rest = rect().adjusted(chipPadding, chipPadding, -chipPadding, -chipPadding);
     const int line = fontMetrics().height();
-    const QRect mark(rest.left(), rest.top() + (line - dot) / 2, dot, dot);
+    QRect mark(rest.left(), rest.top() + (line - dot) / 2, dot, dot);
+    const bool isMarkOnly = rest.width() < 3 * line;
+    if (isMarkOnly)
+        mark.moveCenter(rect().center());
     const QColor colour = colourOf(m_state.phase, theme);
     painter.setPen(QPen(colour, 2));
     const bool isSolid = m_state.phase == ShownConnection::Phase::Connected;
     painter.setBrush(isSolid ? QBrush(colour) : QBrush(Qt::NoBrush)); // The state must also be visible without colours.
     painter.drawEllipse(QRectF(visual(mark)).adjusted(1, 1, -1, -1));
+    if (isMarkOnly)
+        return;
     rest.setLeft(mark.right() + chipPadding);
 
     const int flags = static_cast<int>(Qt::AlignVCenter | QStyle::visualAlignment(layoutDirection(), Qt::AlignLeft));

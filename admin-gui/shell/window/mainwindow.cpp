@@ -41,6 +41,7 @@ namespace
 
 constexpr QLatin1StringView geometryKey{"window/geometry"};
 constexpr QLatin1StringView pageKey{"window/page"};
+constexpr int minWidthForSidebar = 1000; // In a narrower window, such as half a screen, it shows only icons.
 
 /// Takes the room that is left. Otherwise, each new layout of the window would wrap the labels of all hidden pages.
 class CentreStack : public QStackedWidget
@@ -112,6 +113,7 @@ void MainWindow::createLayout()
     setCentralWidget(new QWidget(this));
     boxColumn(0, {m_band, {boxRow(0, {m_sidebar, {boxColumn(0, {{over, 1}, m_banners}), 1}}), 1}}, centralWidget());
     m_band->hide();
+    onEvents(*this, {QEvent::Resize}, [this] { m_sidebar->setCompact(width() < minWidthForSidebar); });
     m_toasts->raise();
 }
 

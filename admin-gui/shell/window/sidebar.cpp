@@ -40,6 +40,21 @@ Sidebar::Sidebar(const QList<QAction *> &tokenActions, QWidget *parent)
     keepTranslated(*this, [this] { retranslate(); });
 }
 
+void Sidebar::setCompact(bool isCompact)
+{
+    if (isCompact == m_isCompact)
+        return;
+    m_isCompact = isCompact;
+    const int margin = isCompact ? 6 : 12;
+    layout()->setContentsMargins(margin, margin, margin, margin);
+    setMaximumWidth(isCompact ? fontMetrics().height() + 38 : QWIDGETSIZE_MAX);
+    setMinimumWidth(isCompact ? maximumWidth() : 200);
+    m_chip->setMaximumHeight(isCompact ? fontMetrics().height() + 14 : QWIDGETSIZE_MAX);
+    setStyleSheet(isCompact ? u"QPushButton { padding: 6px 0; } QPushButton::menu-indicator { width: 0; }"_s
+                            : QString());
+    retranslate();
+}
+
 void Sidebar::addPage(const Page &page)
 {
     auto *button = new SidebarButton(page.icon, this);
@@ -85,6 +100,8 @@ void Sidebar::showToken()
         //: The console uses no token.
         text = tr("Anonymous");
     m_token->setText(fontMetrics().elidedText(text, Qt::ElideMiddle, 22 * fontMetrics().averageCharWidth()));
+    if (m_isCompact)
+        m_token->setText({});
     m_token->setAccessibleName(text);
     if (!m_state.otherTokens.isEmpty())
         //: %1 is a list of names.
@@ -103,8 +120,9 @@ void Sidebar::retranslate()
 {
     setAccessibleName(tr("Pages"));
     showToken();
+    const QString findKeys = QKeySequence(u"Ctrl+K"_s).toString(QKeySequence::NativeText);
     //: Button that opens the command palette; %1 is a shortcut such as Ctrl+K.
-    m_find->setText(tr("Find…  %1").arg(QKeySequence(u"Ctrl+K"_s).toString(QKeySequence::NativeText)));
+    m_find->setText(m_isCompact ? QString() : tr("Find…  %1").arg(findKeys));
     //: Tool tip of the button that opens the command palette.
     m_find->setToolTip(tr("Find anything by a few letters of its name"));
     m_find->setAccessibleName(tr("Find"));

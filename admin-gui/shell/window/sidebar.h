@@ -27,6 +27,7 @@ public:
     /// tokenActions: the menu of the button that shows the token in use.
     explicit Sidebar(const QList<QAction *> &tokenActions, QWidget *parent = nullptr);
 
+    void setCompact(bool isCompact); ///< A compact sidebar shows only icons.
     void addPage(const Page &page);
     void setCurrent(const QString &page);
     void setBadge(const QString &page, const Badge &badge);
@@ -54,6 +55,7 @@ private:
     QVBoxLayout *m_pages;
     ConnectionChip *m_chip;
     QPushButton *m_token;
+    bool m_isCompact = false;
     ShownConnection m_state{};
     QList<Item> m_items{};
 };

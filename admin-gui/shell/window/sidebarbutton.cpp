@@ -34,6 +34,7 @@ SidebarButton::SidebarButton(const QIcon &icon, QWidget *parent)
     setAutoExclusive(true);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
+    setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Maximum); // A low window squeezes the buttons.
     filterEvents(*this, {QEvent::ToolTip}, [this](const QEvent & /*event*/) {
         const bool explainsBadge = m_badge.kind == Badge::Kind::Proposals && m_badge.count > 0;
         if (explainsBadge)
@@ -114,10 +115,17 @@ void SidebarButton::paintEvent(QPaintEvent * /*event*/)
     const QRect iconPlace(rest.left(), rest.center().y() - side / 2, side, side);
     icon().paint(&painter, visual(iconPlace), Qt::AlignCenter, isChecked() ? QIcon::Selected : QIcon::Normal);
     rest.setLeft(iconPlace.right() + gap);
+    const bool isIconOnly = rest.width() < side;
+    if (isIconOnly) { // The badge lies on the corner of the icon.
+        rest = QRect(0, 0, width(), side * 3 / 4);
+        QFont small = font();
+        small.setPixelSize(rest.height() - 3);
+        painter.setFont(small);
+    }
 
     if (const QString count = badgeText(); !count.isEmpty()) {
-        const int height = fontMetrics().height() + 2;
-        const int width = std::max(height, fontMetrics().horizontalAdvance(count) + 14);
+        const int height = std::min(side, rest.height());
+        const int width = std::max(height, painter.fontMetrics().horizontalAdvance(count) + (isIconOnly ? 8 : 14));
         const QRect pill(rest.right() - width + 1, rest.center().y() - height / 2, width, height);
         // Backgrounds and texts, in the order of Badge::Kind. A filled pill differs by more than its colour.
         const std::array colours{std::pair(theme.warningTint, theme.warning), std::pair(theme.bad, theme.badTint),
@@ -131,6 +139,8 @@ void SidebarButton::paintEvent(QPaintEvent * /*event*/)
         rest.setRight(pill.left() - gap);
     }
 
+    if (isIconOnly)
+        return;
     QFont weight = font();
     weight.setWeight(isChecked() ? QFont::DemiBold : QFont::Normal);
     painter.setFont(weight);
