@@ -6,6 +6,8 @@
 #include "models/policytexts.h"
 #include "models/statustexts.h"
 
+#include <QLocale>
+
 namespace nesoi
 {
 
@@ -29,6 +31,21 @@ ApplicationModel::ApplicationModel(const SortedTable<ApplicationRow> &table, con
     addAgeColumn(QT_TR_NOOP("Updated"), &ApplicationRow::updatedAt);
     setRole(PathRole, [](const ApplicationRow &row) { return row.path().text(); });
     setRole(Qt::AccessibleDescriptionRole, state);
+}
+
+void ApplicationModel::addDetails(const std::function<int(const ApplicationRow &)> &instances, const Text &format)
+{
+    const auto text = [instances](const ApplicationRow &row) {
+        return instances(row) > 0 ? QLocale().toString(instances(row)) : QString();
+    };
+    beginResetModel();
+    addColumn({.title = QT_TR_NOOP("Instances"),
+               .text = text,
+               .sortKey = instances,
+               .isNumber = true,
+               .help = QT_TR_NOOP("How many instances serve with the application.")});
+    addColumn({.title = QT_TR_NOOP("Format"), .text = format, .sortKey = [](const ApplicationRow &) { return 0; }});
+    endResetModel();
 }
 
 bool ApplicationModel::matches(int row, QByteArrayView folded) const

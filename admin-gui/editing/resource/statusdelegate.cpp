@@ -52,10 +52,10 @@ void StatusDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelI
     const QByteArray path = index.data(TableModel::PathRole).toByteArray();
     if (const AttentionEntry *entry = entryAt(index))
         option->icon = StatusLook::of(*entry).icon;
-    else if (m_status.report().covers(path) && !m_status.report().isUnused(path))
-        option->icon = symbol(u"good"_s, Theme::current().good);
-    else
+    else if (!m_status.report().covers(path))
         option->icon = symbol(u"idle"_s, Theme::current().mutedText);
+    else if (!m_status.report().isUnused(path))
+        option->icon = symbol(u"good"_s, Theme::current().good);
 }
 
 void StatusDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const

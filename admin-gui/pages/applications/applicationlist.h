@@ -5,10 +5,15 @@
 
 #include "editing/resource/resourcelist.h"
 
+#include <QHash>
+#include <QTimer>
+
 namespace nesoi
 {
 
 class ApplicationModel;
+struct ApplicationRow;
+struct AttentionReport;
 class Drafts;
 
 /// The list of all applications.
@@ -23,9 +28,20 @@ public:
 protected:
     [[nodiscard]] Texts texts() const override;
     [[nodiscard]] int sourceRowOf(const ResourcePath &path) const override;
+    [[nodiscard]] bool hasCondition() const override;
+    void removeCondition() override;
 
 private:
+    void addFailingFilter(ClusterClient &client);
+    void addDetails(ClusterClient &client, const Catalog &catalog);
+    [[nodiscard]] QString formatOf(ClusterClient &client, const ApplicationRow &row);
+
     ApplicationModel &m_model;
+    const AttentionReport &m_status;
+    QToolButton *m_failing;
+    QHash<QByteArray, int> m_instances; ///< By the name of the application, like m_formats.
+    QHash<QByteArray, std::pair<qint64, QString>> m_formats; ///< With the time of the version.
+    QTimer m_recount;
 };
 
 } // namespace nesoi
