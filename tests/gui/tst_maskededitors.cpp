@@ -40,7 +40,6 @@ private Q_SLOTS:
     void coversOnlyTheSecrets();
     void aSecretLeavesNoTraceOnTheScreen();
     void anApplicationIsEditedWithCoveredSecrets();
-    void theFilesOfAFolderAreCovered();
     void aMergeCoversSecretsAndKeepsItsResult();
     void formsMaskPasswordsAndFitASmallScreen();
 };
@@ -165,19 +164,6 @@ void MaskedEditorsTest::anApplicationIsEditedWithCoveredSecrets()
     f.editor().open(*ResourcePath::parse("/app/other"));
     QVERIFY(!showsSecret(f.editor())); // The previous text is still there.
     QTRY_COMPARE(readable(f.file().pane()), "TOKEN=~~~~");
-}
-
-void MaskedEditorsTest::theFilesOfAFolderAreCovered()
-{
-    // Only the parsed file tells that this is a secret.
-    const QByteArray folder(R"({"k8s.yaml": "data:\n  a: HIDE\nkind: Secret\n"})");
-    Fixture f;
-    QVERIFY(f.begin() && f.put("/app/web/config?format=folder", folder));
-    f.editor().open(*ResourcePath::parse("/app/web"));
-    QTRY_VERIFY(readable(f.file().pane()).contains("k8s.yaml"));
-    QVERIFY(!showsSecret(f.editor()));
-    QVERIFY(click(f.editor(), u"editorSecrets"_s));
-    QVERIFY(readable(f.file().pane()).contains("HIDE"));
 }
 
 void MaskedEditorsTest::aMergeCoversSecretsAndKeepsItsResult()

@@ -4,6 +4,7 @@
 #include "editing/form/documenteditor.h"
 
 #include "editing/form/configeditor.h"
+#include "editing/form/foldereditor.h"
 #include "editing/form/maskedfield.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
@@ -66,6 +67,8 @@ void DocumentEditor::addConfiguration()
         return;
     setObjectName({}); // Applications always open with their configuration.
     m_configuration = new ConfigEditor(*m_json);
+    m_folder = new FolderEditor(*m_configuration);
+    m_json->addStandIn(&m_folder->file());
     connect(m_configuration, &ConfigEditor::typed, this, &DocumentEditor::typed);
     connect(m_configuration, &ConfigEditor::holdingChanged, this, &DocumentEditor::holdingChanged);
     addFirstView(m_configuration);
@@ -124,6 +127,17 @@ void DocumentEditor::setShowsSecrets(bool showsSecrets)
     Q_EMIT showsSecretsChanged(showsSecrets);
 }
 
+void DocumentEditor::setStored(const QByteArray &text)
+{
+    if (m_folder)
+        m_folder->setStored(text);
+}
+
+bool DocumentEditor::showsFiles() const
+{
+    return m_folder && !m_folder->isHidden();
+}
+
 void DocumentEditor::maskSecrets()
 {
     const bool mayHaveSecrets = m_path.kind() != ResourceKind::Token && m_path.kind() != ResourceKind::Policy;
@@ -131,15 +145,14 @@ void DocumentEditor::maskSecrets()
         box->setVisible(
             mayHaveSecrets
             && (currentIndex() == 0 || currentWidget() == m_json || currentWidget()->findChild<DocumentEditor *>()));
-    const auto isOfFolder = [this] { return m_configuration && m_configuration->showsFolder(); };
-    const auto masker = [&](bool isConfiguration) {
-        return m_showsSecrets || !mayHaveSecrets
-            ? std::nullopt
-            : std::optional(EditorMasker{m_path, m_schema, isConfiguration, isOfFolder});
+    const auto cover = [&](JsonEditor &editor, const EditorMasker &masker) {
+        SecretCover::set(editor.pane(), m_showsSecrets || !mayHaveSecrets ? std::nullopt : std::optional(masker));
     };
-    SecretCover::set(m_json->pane(), masker(false));
-    if (m_configuration)
-        SecretCover::set(m_configuration->json().pane(), masker(true));
+    cover(*m_json, {m_path, m_schema});
+    if (!m_configuration)
+        return;
+    cover(m_configuration->json(), {m_path, m_schema, true, [this] { return m_configuration->showsFolder(); }});
+    cover(m_folder->file(), {m_path, m_schema, true, {}, [this] { return m_folder->path(); }});
 }
 
 void DocumentEditor::setText(const QByteArray &text, bool keepsPlace)
@@ -163,7 +176,8 @@ void DocumentEditor::replaceText(const QByteArray &text)
 /// Keeps the lines of carets and scroll bars. Scrolls to the left, because a long line may be gone.
 void DocumentEditor::changeText(const std::function<void()> &change)
 {
-    CodePane &pane = (currentWidget() == m_configuration ? m_configuration->json() : *m_json).pane();
+    const bool isFirstView = currentWidget() == m_configuration;
+    CodePane &pane = (!isFirstView ? *m_json : showsFiles() ? m_folder->file() : m_configuration->json()).pane();
     const int first = pane.firstVisibleLine();
     const int line = pane.lineAt(pane.caret());
     const int column = pane.columnAt(pane.caret());
@@ -202,7 +216,7 @@ void DocumentEditor::select(const TextHit &hit)
 {
     if (m_configuration)
         m_configuration->showSharedFile();
-    const std::optional<int> line = m_configuration ? m_configuration->lineOf(hit) : std::nullopt;
+    const std::optional<int> line = m_configuration && !showsFiles() ? m_configuration->lineOf(hit) : std::nullopt;
     setCurrentWidget(line ? static_cast<QWidget *>(m_configuration) : m_json);
     (line ? m_configuration->json() : *m_json).selectNear(hit.text, line.value_or(hit.line - 1));
     restoreFocus();
@@ -223,6 +237,10 @@ void DocumentEditor::goToError()
 {
     if (m_form && currentWidget() == m_form && m_form->goToError())
         return;
+    if (showsFiles() && currentWidget() != m_json) {
+        setCurrentWidget(m_configuration);
+        return m_folder->goToError();
+    }
     const TextError *error = m_configuration && currentWidget() != m_json ? m_configuration->json().error() : nullptr;
     const bool isInConfiguration = (error && error->begin >= 0) || (m_configuration && !m_json->error());
     setCurrentWidget(isInConfiguration ? static_cast<QWidget *>(m_configuration) : m_json);

@@ -15,6 +15,7 @@ namespace nesoi
 {
 
 class ConfigEditor;
+class FolderEditor;
 class JsonEditor;
 struct TextHit;
 
@@ -36,6 +37,7 @@ public:
     /// Says what the text is, so that all views can mask its secrets. schema: of an application; may be empty.
     void setResource(const ResourcePath &path, const QByteArray &schema = {});
     void setShowsSecrets(bool showsSecrets);
+    void setStored(const QByteArray &text); ///< Sets the version against which the files of a folder count as edited.
 
     /// Replaces the text and clears the undo history. keepsPlace: carets and scroll bars stay in their lines.
     void setText(const QByteArray &text, bool keepsPlace = false);
@@ -61,11 +63,13 @@ Q_SIGNALS:
 private:
     void addFirstView(QWidget *view);
     void maskSecrets();
+    [[nodiscard]] bool showsFiles() const;
     void changeText(const std::function<void()> &change);
 
     JsonEditor *m_json;
     ResourceForm *m_form = nullptr; ///< Null if there is none for this kind of resources.
     ConfigEditor *m_configuration = nullptr;
+    FolderEditor *m_folder = nullptr; ///< A part of m_configuration.
     QList<std::pair<QWidget *, std::function<QString()>>> m_pages;
     ResourcePath m_path = ResourcePath::applications();
     QByteArray m_schema;

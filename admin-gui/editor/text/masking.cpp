@@ -124,7 +124,9 @@ EditorMasker::Outcome EditorMasker::mask(const QByteArray &text, ConfigFormat fo
     Secrets secrets;
     if (!source)
         return {toByteArray(secrets.maskedFile(file.text, nullptr, schemas))};
-    if (isConfiguration)
+    if (pathInFolder)
+        secrets.findInConfig(source->values, schemas, {}, pathInFolder());
+    else if (isConfiguration)
         secrets.findInConfig(source->values, schemas, asStd(path.name()));
     else
         findSecretsOfDocument(secrets, path, source->values, schemas);

@@ -46,6 +46,7 @@ struct EditorMasker {
     bool isConfiguration = false; ///< The text is the configuration of an application, and not a whole document.
     std::function<bool()>
         isOfFolder{}; ///< Optional. Tells whether the present configuration has the files of a folder.
+    std::function<std::string()> pathInFolder{}; ///< Optional. The text is the file with this path.
 
     [[nodiscard]] Outcome mask(const QByteArray &text, ConfigFormat format) const;
 };
