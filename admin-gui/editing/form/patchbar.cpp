@@ -201,7 +201,9 @@ void PatchBar::showChoices()
         //: %1: a label of instances, or the name of a host.
         m_hint->setText(tr("Values that you change here become the patch for “%1”.").arg(m_choice));
     else
-        m_hint->setText(m_overrides.isEmpty() ? QString() : tr("Patches override the marked lines."));
+        m_hint->setText(m_overrides.isEmpty() || !m_pane.isVisibleTo(parentWidget())
+                            ? QString()
+                            : tr("Patches override the marked lines."));
 }
 
 } // namespace nesoi

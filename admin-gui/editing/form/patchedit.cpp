@@ -107,6 +107,10 @@ PatchEdit PatchEdit::of(const QByteArray &document, const std::string &label, co
     if (patch.type != ConfigValue::Type::Object)
         return {.document = {}, .problem = tr("A patch needs a file with keys at its top level.")};
 
+    for (ConfigValue &entry : patch.children) { // A patch replaces whole files of a folder.
+        if (typed.format == ConfigFormat::Folder && entry.type == ConfigValue::Type::Object)
+            entry = wanted->at(entry.key);
+    }
     patch = parseJsonOrNull(printCompact(patch)); // As it is stored
     patch.key = label;
     std::optional<std::string> failure;

@@ -136,6 +136,7 @@ void EditSession::readAgain()
 void EditSession::update()
 {
     m_document.setReadOnly(!m_state.base || !m_context.client.mayWrite(*m_state.path));
+    m_document.setStored(m_state.base ? m_state.base->text : QByteArray());
     Q_EMIT changed();
 }
 
