@@ -244,6 +244,8 @@ void ChangeView::showCurrent()
     if (current.column() != ChangeListModel::Key) // Space toggles the box only from its own column.
         return m_list->setCurrentIndex(current.siblingAtColumn(ChangeListModel::Key));
     const QList<ChangeSet::Change> &all = changes().changes();
+    if (m_diff->goToFile(all[current.row()].label))
+        return;
     const bool isNew = changes().before().isEmpty();
     LineRange lines = isNew ? all[current.row()].lines.after : all[current.row()].lines.before;
     for (const int begin = lines.begin; const ChangeSet::Change &other : all)

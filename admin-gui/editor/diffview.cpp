@@ -20,6 +20,7 @@
 #include <QToolButton>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace nesoi
@@ -40,7 +41,15 @@ using Look = PaneColumn::Look;
 /// The other members of a document have no numbers, because these would be taken for lines of the file.
 QString numberOfLine(const MaskedText &text, int line)
 {
-    return line < 0 || (text.heading >= 0 && line >= text.heading) ? QString() : QString::number(line + 1);
+    const auto [heading, fileLines] = *std::prev(text.headings.upper_bound(line));
+    return line == heading || line - heading > fileLines ? QString() : QString::number(line - heading);
+}
+
+/// Returns the lines from a heading to the next one, without both.
+Lines linesBelow(int heading, const MaskedText &text, const Lines &lines)
+{
+    const auto next = text.headings.upper_bound(heading);
+    return {lines.begin() + (heading + 1), next == text.headings.end() ? lines.end() : lines.begin() + next->first};
 }
 
 } // namespace
@@ -120,10 +129,19 @@ void DiffView::setDocuments(const ResourcePath &path, const QByteArray &before, 
         side.text = texts[index];
         side.lines = splitLines(side.text.plain);
         side.maskedLines = splitLines(side.text.masked);
-        side.format
-            = versions.version(after.isEmpty() ? VersionPair::Before : index).file.value_or(ConfigFile()).format;
+        const std::optional<ConfigFile> &file = versions.version(after.isEmpty() ? VersionPair::Before : index).file;
+        side.format = file ? file->format : versions.hasFolder() ? ConfigFormat::Text : ConfigFormat::Json;
     }
-    m_changes = diffLines(m_before.lines, m_after.lines);
+    m_hasFolder = versions.hasFolder();
+    m_changes.clear();
+    for (const auto &[old, next] : std::views::zip(m_before.text.headings, m_after.text.headings)) {
+        for (LineChange change : diffLines(linesBelow(old.first, m_before.text, m_before.lines),
+                                           linesBelow(next.first, m_after.text, m_after.lines))) {
+            change.before.begin += old.first + 1;
+            change.after.begin += next.first + 1;
+            m_changes.push_back(change);
+        }
+    }
     m_current = m_changes.empty() ? -1 : 0;
     m_unfolded.clear();
     render();
@@ -190,10 +208,11 @@ void DiffView::appendUnchanged(int before, int after, int count)
     const int head = before == 0 && after == 0 ? 0 : contextLines;
     const bool isLast = before + count == std::ssize(m_before.lines) && after + count == std::ssize(m_after.lines);
     const int end = count - (isLast ? 0 : contextLines); // Of the lines that may be folded
-    const int heading = m_before.text.heading - before;
+    const std::map<int, int> &headings = m_before.text.headings;
     for (int i = 0; i < count; ++i) {
-        const int size = (i <= heading ? std::min(heading, end) : end) - i;
-        const bool begins = i >= head && (i == head || i == heading + 1);
+        const auto heading = headings.lower_bound(before + i);
+        const int size = (heading == headings.end() ? end : std::min(heading->first - before, end)) - i;
+        const bool begins = i >= head && (i == head || headings.contains(before + i - 1));
         const bool folds = begins && size > 2 && !m_allLines->isChecked() && !m_unfolded.contains(before + i);
         m_rows.push_back({before + i, after + i, {before + i, after + i}, -1, folds ? size : 0});
         i += folds ? size - 1 : 0;
@@ -289,8 +308,8 @@ void DiffView::renderColumn(const Side &side)
             shown.push_back({u"⋯ %1"_s.arg(tr("%Ln unchanged line(s)", nullptr, row.folded)).toUtf8(), Look::Note});
         } else if (line < 0) {
             shown.push_back({{}, Look::Filler});
-        } else if (line == (isBefore ? m_before : m_after).text.heading) {
-            shown.push_back({tr("Other fields of the document").toUtf8(), Look::Note});
+        } else if (const Side &own = isBefore ? m_before : m_after; own.text.headings.contains(line)) {
+            shown.push_back({lineOf(own.lines, line).toByteArray(), Look::Note});
         } else {
             const auto [from, to] = shownLines(row.pair);
             const bool comparesWords = row.change >= 0 && row.pair.before >= 0 && row.pair.after >= 0
@@ -342,6 +361,16 @@ void DiffView::goToLines(const LineRange &lines, bool isBefore)
         goToChange(first->change);
     const auto end = std::find_if(m_rows.rbegin(), m_rows.rend(), isWanted).base();
     markRows({static_cast<int>(first - m_rows.begin()), static_cast<int>(end - first)});
+}
+
+bool DiffView::goToFile(const QString &title)
+{
+    for (const int line : m_before.text.headings | std::views::keys | std::views::drop(1)) {
+        if (m_hasFolder && lineOf(m_before.lines, line) == title.toUtf8())
+            goToChange(static_cast<int>(std::ranges::count_if(
+                m_changes, [line](const LineChange &change) { return change.before.begin <= line; })));
+    }
+    return m_hasFolder;
 }
 
 void DiffView::markRows(const LineRange &rows)

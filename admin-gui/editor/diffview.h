@@ -47,6 +47,8 @@ public:
     /// Marks some lines of the text before, or else of the text after, and scrolls to them. An empty range stands for
     /// the lines that are added there.
     void goToLines(const LineRange &lines, bool isBefore);
+    /// Scrolls to the file of a folder that has this title, if there is one. Returns false if no folder is shown.
+    bool goToFile(const QString &title);
     [[nodiscard]] bool showsSecrets() const;
 
 Q_SIGNALS:
@@ -90,6 +92,7 @@ private:
     std::vector<Row> m_rows;
     std::set<int> m_unfolded; ///< First lines of the folds that were opened, in the text before.
     int m_current = -1;
+    bool m_hasFolder = false;
     QByteArray m_path; ///< Of the resource. Secrets are masked again when it changes.
 
     QLabel *m_summary;

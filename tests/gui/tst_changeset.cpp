@@ -186,12 +186,12 @@ void ChangeSetTest::listsChangesOfFiles_data()
         "PHP.max: 1 > 2 | PHP.extension: extension=curl > ");
     add("profile", "properties", "a=1\n#---\na=3\n", "a=2\n#---\na=3\n", "a: a=1 > a=2");
     add("text", "text", "a\nb\n", "a\nc\nd\n", "Line 2: b > c\nd");
-    add("CRLF", "yaml", "a: 1\nb: 2\n", "a: 1\r\nb: 2\r\n", R"(Line breaks: "LF" > "CRLF")");
-    add("last line", "yaml", "a: 1\n", "a: 1", "Line break at the end: true > false");
+    add("CRLF", "yaml", "a: 1\nb: 2\n", "a: 1\r\nb: 2\r\n", "Line breaks: LF > CRLF");
+    add("last line", "yaml", "a: 1\n", "a: 1", "Line break at the end: yes > no");
     add("BOM", "yaml", "a: 1\n",
         "\xEF\xBB\xBF"
         "a: 1\n",
-        R"(Encoding of the file: "utf-8" > "utf-8-bom")");
+        "Encoding of the file: utf-8 > utf-8-bom");
 }
 
 void ChangeSetTest::listsChangesOfFiles()
@@ -484,7 +484,7 @@ void ChangeSetTest::changesOfFormatKeepFileAndValuesTogether()
     const QByteArray yaml = withFile("yaml", "a: 2\ntoken: new\n");
     const QByteArray json = withConfig(R"({"a": 1, "token": "old"})");
     ChangeSet toFile(pathOf(), json, yaml);
-    QCOMPARE(describe(toFile), uR"(a: 1 > 2 | token: *** > *** (secret) | File:  > "yaml" (secret))"_s);
+    QCOMPARE(describe(toFile), u"a: 1 > 2 | token: *** > *** (secret) | File:  > yaml (secret)"_s);
     toFile.setChosen(1, false);
     QCOMPARE(resultingFile(toFile), "a: 2\ntoken: old\n");
     toFile.leaveOutSecrets();
@@ -501,7 +501,7 @@ void ChangeSetTest::changesOfFormatKeepFileAndValuesTogether()
 
     ChangeSet toToml(pathOf(), withFile("yaml", "a: 1\n"),
                      withFile("toml", "a = 1\n").replace("{\n  \"config\"", "{\"b\": 1, \"config\""));
-    QCOMPARE(describe(toToml), uR"(b (not in the configuration):  > 1 | File: "yaml" > "toml")"_s);
+    QCOMPARE(describe(toToml), u"b (not in the configuration):  > 1 | File: yaml > toml"_s);
     toToml.setChosen(0, false);
     QCOMPARE(resultingFile(toToml), "a = 1\n");
 }

@@ -38,11 +38,12 @@ ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &version
     const bool comparesFiles = versions.comparesFiles();
     std::string member;
     const auto isWhole = [&](const ValueChange &change) {
-        if (secrets.contains(*change.after) || (change.before && secrets.contains(*change.before)))
+        if (secrets.contains(*change.after) || (change.before && secrets.contains(*change.before))
+            || versions.folderFileOf(change.after))
             return true;
         if (change.key == "config_file" && member == "config_file")
             return !comparesFiles;
-        if (before.exists && member == "config" && isSection(change))
+        if ((before.exists && member == "config" && isSection(change)) || (versions.hasFolder() && member == "for"))
             return false;
         // Whatever else is added is split as far as it has secrets, so that these can be left out.
         return !change.before && !change.key.empty() && change.key != "for"
@@ -67,7 +68,7 @@ ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &version
         member = name;
         const bool isConfig = name == "config" && path.kind() == ResourceKind::Application;
         const ConfigValue *value = after.document.find(name);
-        const bool isImplied = !before.exists && comparesFiles && name == "config_file";
+        const bool isImplied = !before.exists && (comparesFiles || versions.hasFolder()) && name == "config_file";
         const ValueChange change{isConfig ? "" : keyOfMember({}, name, true),
                                  isImplied ? value : before.document.find(name), value, &before.document, previous};
         if (auto result = isConfig && comparesFiles ? std::nullopt : applyChosenChanges(change, choice))
@@ -89,18 +90,6 @@ QString patchLabel(const QString &key)
         return ChangeSet::tr("Patch for %1").arg(parts.captured(1));
     //: %1: a key such as "pool.max". %2: name of a host or a label.
     return ChangeSet::tr("%1 (patch for %2)").arg(parts.captured(2), parts.captured(1));
-}
-
-QString pinLabel(const ValueChange &change)
-{
-    if (change.key == secretPinsMember)
-        return ChangeSet::tr("Versions of secrets");
-    const std::string &name = (change.after ? change.after : change.before)->key;
-    //: %1: name of a secret.
-    return (encodingOfKey(name).empty() ? ChangeSet::tr("Version of the secret %1")
-                                        //: %1: name of a secret.
-                                        : ChangeSet::tr("Encoding of the secret %1"))
-        .arg(QString::fromStdString(secretOfKey(name)));
 }
 
 /// Returns a text for each line of a change, because blocks of lines can join or split. Indexes can change, too.
@@ -127,10 +116,13 @@ public:
             const ParsedVersion &version = versions.version(side);
             const ConfigValue *config = versions.hasFile() ? version.document.find("config") : nullptr;
             if (config && !version.file)
-                numberLines(*config, 0, nullptr);
-            const auto fileLines = static_cast<int>(splitLines(versions.configuration(side).plain).size());
-            if (version.exists)
-                numberLines(version.document, versions.hasFile() ? fileLines + 1 : 0, config);
+                numberLines(*config, 0, std::nullopt);
+            int line
+                = versions.hasFile() ? static_cast<int>(splitLines(versions.configuration(side).plain).size()) + 1 : 0;
+            if (version.exists && versions.showsJson())
+                line = numberLines(version.document, line, side);
+            for (const auto &[member, fact] : versions.changedFacts(side))
+                m_lines[member] = m_lines[fact] = {line++, 1};
         }
     }
 
@@ -139,6 +131,8 @@ public:
         ChangeSet::Change entry{.label = labelOf(member, change),
                                 .key = QString::fromStdString(change.key),
                                 .isHostSpecific = m_isApplication && member == "for"};
+        if (const auto *file = m_versions.folderFileOf(change.after ? change.after : change.before))
+            return describeFolderFile(entry, *file);
         const int place = change.previous ? m_lines[change.previous].end() : m_lines[change.parent].begin + 1;
         entry.lines = {change.before ? m_lines[change.before] : LineRange{place, 0}, m_lines[change.after]};
         const Secrets &secrets = m_versions.masker().secrets();
@@ -147,15 +141,19 @@ public:
         const bool isFile = member == "config_file" && change.key == member;
         const auto print = [&](VersionPair::Side side, const ConfigValue *value, QString &plain, QString &masked) {
             const ParsedVersion &version = m_versions.version(side);
-            if (!value || (member.empty() && version.file)) // The difference shows a deleted file.
+            const bool hasFiles = m_versions.hasFolder() && (member.empty() || member == "for");
+            if (!value || hasFiles || (member.empty() && version.file)) // The difference shows deleted files.
                 return;
             const ConfigValue names = change.isOrder ? namesOf(*value) : ConfigValue();
             const ConfigValue &part = change.isOrder ? names : isFile && version.file ? *value->find("format") : *value;
             const ConfigValue shown = isFile && !version.file
                 ? *m_versions.masker().maskedDocument(version).find(member)
                 : secrets.masked(part);
-            plain = QString::fromStdString(printCompact(part));
-            masked = QString::fromStdString(isSecret ? std::string(secretMask) : printCompact(shown));
+            const bool isFact = m_versions.hasFacts(side, member) && !change.key.starts_with("config_file.config");
+            plain = isFact ? textOfFacts(member, part) : QString::fromStdString(printCompact(part));
+            masked = isSecret ? QString::fromUtf8(secretMask)
+                : isFact      ? textOfFacts(member, shown)
+                              : QString::fromStdString(printCompact(shown));
             entry.isSecret = entry.isSecret || masked != plain || !secretsReferredIn(part).empty();
         };
         // A file that is added brings all of its secrets.
@@ -167,15 +165,45 @@ public:
     }
 
 private:
-    /// Notes the lines of a value and its parts in indented JSON. Returns the line after them.
-    int numberLines(const ConfigValue &value, int begin, const ConfigValue *skipped)
+    /// The values of the change are the lines from the first difference to the last one.
+    static ChangeSet::Change describeFolderFile(ChangeSet::Change entry, const VersionPair::FolderFile &file)
+    {
+        const auto &[before, after] = file.texts;
+        const std::vector<LineChange> runs = diffLines(splitLines(before.plain), splitLines(after.plain));
+        const auto part = [&runs](const QByteArray &text, LineRange LineChange::*side) {
+            const int begin = runs.empty() ? 0 : (runs.front().*side).begin;
+            const int end = runs.empty() ? 0 : (runs.back().*side).end();
+            return begin == end ? QString() : QString::fromUtf8(text).section(u'\n', begin, end - 1);
+        };
+        entry.label = file.title;
+        entry.before = part(before.plain, &LineChange::before);
+        entry.after = part(after.plain, &LineChange::after);
+        entry.maskedBefore = part(before.masked, &LineChange::before);
+        entry.maskedAfter = part(after.masked, &LineChange::after);
+        entry.isSecret = std::ranges::any_of(file.texts, [](const MaskedText &text) {
+            return text.plain != text.masked || !findSecretReferences(asStd(text.plain)).empty();
+        });
+        return entry;
+    }
+
+    /// Returns the text of a fact, or the names of all facts of a member.
+    static QString textOfFacts(const std::string &member, const ConfigValue &value)
+    {
+        QStringList names;
+        for (const ConfigValue &fact : value.children)
+            names << QString::fromStdString(fact.key.empty() ? fact.text : fact.key);
+        return names.isEmpty() ? VersionPair::textOfFact(member, value) : names.join(u", ");
+    }
+
+    /// Notes the lines of a value and its parts in indented JSON. Returns the line after them. side: of a document.
+    int numberLines(const ConfigValue &value, int begin, std::optional<VersionPair::Side> side)
     {
         int line = begin + 1;
         for (const ConfigValue &child : value.children) {
-            if (skipped && m_versions.hidesMember(child.key)) // Only a document has a skipped member.
-                m_lines[&child] = {line, 0};
-            else if (&child != skipped)
-                line = numberLines(child, line, nullptr);
+            if (side && m_versions.hidesMember(*side, child.key))
+                m_lines.try_emplace(&child, LineRange{line, 0});
+            else
+                line = numberLines(child, line, std::nullopt);
         }
         line += value.children.empty() ? 0 : 1;
         m_lines[&value] = {begin, line - begin};
@@ -193,8 +221,9 @@ private:
     [[nodiscard]] QString labelOf(const std::string &member, const ValueChange &change) const
     {
         QString key = change.key.empty() ? QString::fromStdString(member) : m_versions.masker().maskedKey(change);
+        const std::string &name = (change.after ? change.after : change.before)->key;
         if (m_isApplication && member == secretPinsMember)
-            return pinLabel(change);
+            return change.key == member ? ChangeSet::tr("Versions of secrets") : VersionPair::labelOfFact(member, name);
         if (m_isApplication && member == "for")
             key = patchLabel(key);
         if (change.isOrder)
@@ -205,22 +234,16 @@ private:
             return ChangeSet::tr("Create the resource");
         if (!m_isApplication || member == "config" || member == "for")
             return key;
-        if (member == spellingMember && change.key == member)
-            return ChangeSet::tr("Spelling of the patches");
         if (member == spellingMember)
-            //: %1: name of a host or a label.
-            return ChangeSet::tr("Spelling of the patch for %1").arg(key.section(u'.', 1));
+            return change.key == member ? ChangeSet::tr("Spelling of the patches")
+                                        : VersionPair::labelOfFact(member, name);
         if (member != "config_file" || !m_versions.hasFile())
             //: A key that is in the document of an application, but not in its configuration.
             return ChangeSet::tr("%1 (not in the configuration)").arg(key);
         if (key.startsWith("config_file.config"_L1))
             //: %1: a key such as "config.pool.max".
             return ChangeSet::tr("%1 (differs from the file)").arg(key.section(u'.', 1));
-        if (key.endsWith("encoding"_L1))
-            return ChangeSet::tr("Encoding of the file");
-        if (key.endsWith("last_line_end"_L1))
-            return ChangeSet::tr("Line break at the end");
-        return key.endsWith("line_ends"_L1) ? ChangeSet::tr("Line breaks") : ChangeSet::tr("File");
+        return change.key == member ? ChangeSet::tr("File") : VersionPair::labelOfFact(member, name);
     }
 
     bool m_isApplication;

@@ -114,6 +114,19 @@ std::string VersionMasker::maskedFile(const ParsedVersion &version) const
                   : m_secrets.maskedFile(version.file->text, nullptr, m_schemas);
 }
 
+std::array<std::string, 2> VersionMasker::maskedFiles(const ChangedFile &file) const
+{
+    const ConfigFile before = file.before.value_or(ConfigFile());
+    const ConfigFile after = file.after.value_or(ConfigFile());
+    const std::array versions{parseConfig(before.format, before.text), parseConfig(after.format, after.text)};
+    FileMasking masking{.schemas = m_schemas, .path = file.path};
+    for (const auto &values : versions) {
+        if (values)
+            masking.known.findInConfig(*values, m_schemas, {}, file.path);
+    }
+    return {maskFile(before, masking), maskFile(after, masking)};
+}
+
 EditorMasker::Outcome EditorMasker::mask(const QByteArray &text, ConfigFormat format) const
 {
     const bool hasFiles = isConfiguration && isOfFolder && isOfFolder(); // As in a document, each of them is a secret.

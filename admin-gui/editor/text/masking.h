@@ -4,6 +4,7 @@
 #pragma once
 
 #include "common/files/differences/difference.h"
+#include "common/files/differences/filecomparison.h"
 #include "common/files/formats/configfile.h"
 #include "common/files/formats/outline.h"
 #include "common/files/masking/secrets.h"
@@ -12,6 +13,7 @@
 #include <QByteArray>
 #include <QString>
 
+#include <array>
 #include <functional>
 #include <optional>
 #include <vector>
@@ -79,6 +81,8 @@ public:
     [[nodiscard]] QString maskedKey(const ValueChange &change) const;
     /// Returns the text of the version's file with its secrets masked.
     [[nodiscard]] std::string maskedFile(const ParsedVersion &version) const;
+    /// Returns both texts of a folder's file with their secrets masked.
+    [[nodiscard]] std::array<std::string, 2> maskedFiles(const ChangedFile &file) const;
 
 private:
     std::vector<ConfigValue> m_schemas;
