@@ -72,6 +72,15 @@ QByteArray withFile(QByteArrayView document, const ConfigFile &file)
     return object.print();
 }
 
+QByteArray withFolderFiles(QByteArrayView document, const FolderFiles &files)
+{
+    ConfigValue result = parseValue(document);
+    ConfigValue entries = result.at("config");
+    applyMergePatch(entries, entriesOfFiles(files));
+    result.set("config", std::move(entries));
+    return toByteArray(printIndented(result));
+}
+
 QByteArray withPatchChanges(const QByteArray &document, QByteArrayView before, QByteArrayView after)
 {
     ConfigValue result = parseValue(document);

@@ -6,6 +6,7 @@
 #include "client/transport/apirequest.h"
 #include "common/files/advice/warnings.h"
 #include "common/files/formats/configfile.h"
+#include "common/files/formats/folder.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"
 #include "result.h"
@@ -30,6 +31,8 @@ namespace nesoi
 /// Returns the document with this file and its values. If the file is invalid, the result has no `config`, and
 /// checkFileChange() says why. document: a valid JSON object.
 [[nodiscard]] QByteArray withFile(QByteArrayView document, const ConfigFile &file);
+/// Returns the document of a folder with these files. They replace those with the same paths.
+[[nodiscard]] QByteArray withFolderFiles(QByteArrayView document, const FolderFiles &files);
 /// Returns the document with the changes of patches between two other ones. before: empty if it is unknown.
 [[nodiscard]] QByteArray withPatchChanges(const QByteArray &document, QByteArrayView before, QByteArrayView after);
 

@@ -15,8 +15,14 @@
 #include <QCheckBox>
 #include <QMessageBox>
 
+#include <algorithm>
+#include <array>
+#include <tuple>
+
 namespace nesoi
 {
+
+using namespace Qt::StringLiterals;
 
 namespace
 {
@@ -66,18 +72,22 @@ MergeDialog::MergeDialog(const Texts &texts, QString path, JsonEditor::Check che
     //: %1: path of a resource.
     m_title->setText(tr("%1 was changed elsewhere").arg(m_path));
     connect(m_view, &MergeView::saveRequested, this, [this](const QByteArray &result) {
-        if (m_files && m_otherMembers.isNull()) {
-            mergeFiles(result);
-        } else {
-            m_merged = documentOf(result);
-            accept();
-        }
+        if (m_files && m_otherMembers.isNull())
+            return mergeFiles(result);
+        m_merged = documentOf(result);
+        if (m_pendingFiles.empty())
+            return accept();
+        std::tie(m_filePath, m_files) = *m_pendingFiles.begin();
+        m_pendingFiles.erase(m_filePath);
+        mergeFiles(m_merged);
     });
     connect(m_view, &MergeView::cancelled, this, &QDialog::reject);
     connect(m_secrets, &QCheckBox::toggled, this, &MergeDialog::maskSecrets);
     maskSecrets();
     m_view->setFocus();
 
+    if (mergeFolders(texts))
+        return;
     const auto base = fileToMerge(texts.base);
     const auto mine = fileToMerge(texts.mine);
     const auto theirs = fileToMerge(texts.theirs);
@@ -92,6 +102,44 @@ MergeDialog::MergeDialog(const Texts &texts, QString path, JsonEditor::Check che
     m_view->save(); // Does nothing if the user must decide.
 }
 
+/// Gives all three documents the same files, so that their JSON has no conflict there. A file that one side has changed
+/// and the other one has removed remains a conflict. Returns false if they are no folders.
+bool MergeDialog::mergeFolders(const Texts &texts)
+{
+    std::array documents{parseJsonOrNull(asStd(texts.base)), parseJsonOrNull(asStd(texts.mine)),
+                         parseJsonOrNull(asStd(texts.theirs))};
+    if (!std::ranges::all_of(documents,
+                             [](const ConfigValue &one) { return filesOfFolder(folderEntriesOf(one)).ok(); }))
+        return false;
+    std::array entries{documents[0].at("config"), documents[1].at("config"), documents[2].at("config")};
+    for (const ChangedFile &file : findChangedFiles(entries[1], entries[2])) {
+        const std::optional<ConfigFile> base = fileOfEntry(entries[0].at(file.path));
+        const auto &[path, mine, theirs] = file;
+        if (mine != base && theirs != base) {
+            if (!mine || !theirs)
+                continue;
+            m_pendingFiles[path] = {base.value_or(ConfigFile{mine->format, mine->encoding}), *mine, *theirs};
+        }
+        const std::optional<ConfigFile> merged = mergedValue(base, mine, theirs);
+        for (ConfigValue &one : entries) {
+            if (merged)
+                one.set(path, entryOfFile(path, *merged));
+            else
+                one.remove(path);
+        }
+    }
+    const auto print = [&](size_t index) {
+        std::ranges::sort(entries.at(index).children, {}, &ConfigValue::key);
+        documents.at(index).set("config", entries.at(index));
+        return toByteArray(printIndented(documents.at(index)));
+    };
+    m_view->result().setCheck(m_check);
+    m_view->setTexts(print(1), print(0), print(2), m_path.toLatin1());
+    // The caller has yet to connect to accepted(). Nothing happens if the user must decide.
+    QMetaObject::invokeMethod(m_view, &MergeView::save, Qt::QueuedConnection);
+    return true;
+}
+
 void MergeDialog::reject()
 {
     if (!m_view->result().isModified())
@@ -102,7 +150,9 @@ void MergeDialog::reject()
 
 void MergeDialog::maskSecrets()
 {
-    const EditorMasker masker{*ResourcePath::fromRecordText(m_path.toLatin1()), m_schema, !m_otherMembers.isNull()};
+    EditorMasker masker{*ResourcePath::fromRecordText(m_path.toLatin1()), m_schema, !m_otherMembers.isNull()};
+    if (!m_filePath.empty())
+        masker.pathInFolder = [path = m_filePath] { return path; };
     for (CodePane *pane : m_view->findChildren<CodePane *>())
         SecretCover::set(*pane, m_secrets->isChecked() ? std::nullopt : std::optional(masker));
 }
@@ -114,6 +164,9 @@ void MergeDialog::mergeFiles(const QByteArray &otherMembers)
     maskSecrets();
     //: %1: path of an application.
     m_title->setText(tr("The file of %1 was changed elsewhere").arg(m_path));
+    if (!m_filePath.empty())
+        m_title->setText(
+            tr("%1 was changed elsewhere").arg(m_path + "/files/"_L1 + QString::fromStdString(m_filePath)));
     m_view->result().setConfiguration(nullptr);
     m_view->setFiles(withLastLineEnd(mine), withLastLineEnd(base), withLastLineEnd(theirs),
                      mergedValue(base.format, mine.format, theirs.format));
@@ -130,9 +183,9 @@ QByteArray MergeDialog::documentOf(const QByteArray &result) const
     QByteArray text = result;
     if (mergedValue(isOpenEnded(base), isOpenEnded(mine), isOpenEnded(theirs)) && text.endsWith('\n'))
         text.chop(text.endsWith("\r\n") ? 2 : 1);
-    return withFile(m_otherMembers,
-                    {mergedValue(base.format, mine.format, theirs.format),
-                     mergedValue(base.encoding, mine.encoding, theirs.encoding), text.toStdString()});
+    const ConfigFile file{mergedValue(base.format, mine.format, theirs.format),
+                          mergedValue(base.encoding, mine.encoding, theirs.encoding), text.toStdString()};
+    return m_filePath.empty() ? withFile(m_otherMembers, file) : withFolderFiles(m_otherMembers, {{m_filePath, file}});
 }
 
 } // namespace nesoi

@@ -9,6 +9,7 @@
 #include <QByteArray>
 #include <QDialog>
 
+#include <map>
 #include <optional>
 
 class QCheckBox;
@@ -23,7 +24,7 @@ class MergeView;
 /// document.
 ///
 /// If all versions have a file, it merges the file's lines. Before that, it merges the other members, and shows them
-/// only if they have a conflict.
+/// only if they have a conflict. Of a folder, it shows each file that both sides have changed, one after the other.
 class MergeDialog : public QDialog
 {
     Q_OBJECT
@@ -52,6 +53,7 @@ private:
     };
 
     void maskSecrets();
+    [[nodiscard]] bool mergeFolders(const Texts &texts);
     void mergeFiles(const QByteArray &otherMembers);
     [[nodiscard]] QByteArray documentOf(const QByteArray &result) const;
 
@@ -59,6 +61,8 @@ private:
     const QByteArray m_schema;
     JsonEditor::Check m_check;
     std::optional<Files> m_files;
+    std::map<std::string, Files> m_pendingFiles; ///< Of a folder, by their paths.
+    std::string m_filePath; ///< Of m_files in a folder.
     QByteArray m_otherMembers; ///< Their merged document. Null until the files are shown.
     QByteArray m_merged;
     Label *m_title;
