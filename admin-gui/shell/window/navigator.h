@@ -14,6 +14,7 @@ struct TextHit {
     QString text{}; ///< Empty: there is none.
     int line = 0; ///< Counts from 1.
     bool isInFile = false; ///< The line is one of the application's file, not of the JSON document.
+    QByteArray file{}; ///< The path of that file if the application is a folder.
 
     bool operator==(const TextHit &) const = default;
 };
