@@ -216,6 +216,12 @@ void DocumentEditor::select(const TextHit &hit)
 {
     if (m_configuration)
         m_configuration->showSharedFile();
+    if (showsFiles() && hit.isInFile) {
+        setCurrentWidget(m_configuration);
+        m_folder->showFile(hit.file.toStdString());
+        m_folder->file().selectNear(hit.text, hit.line - 1);
+        return restoreFocus();
+    }
     const std::optional<int> line = m_configuration && !showsFiles() ? m_configuration->lineOf(hit) : std::nullopt;
     setCurrentWidget(line ? static_cast<QWidget *>(m_configuration) : m_json);
     (line ? m_configuration->json() : *m_json).selectNear(hit.text, line.value_or(hit.line - 1));

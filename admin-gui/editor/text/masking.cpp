@@ -3,6 +3,7 @@
 
 #include "editor/text/masking.h"
 
+#include "common/files/formats/folder.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 
@@ -172,10 +173,14 @@ QByteArray maskedDocument(const ResourcePath &path, const QByteArray &text, cons
     return toByteArray(version.isValid ? printIndented(masked) : masked.text);
 }
 
-QByteArray maskedFileOf(const ResourcePath &path, const QByteArray &document, const QByteArray &schemaText)
+QByteArray maskedFileOf(const ResourcePath &path, const QByteArray &document, const QByteArray &schemaText,
+                        const std::string &file)
 {
     const ParsedVersion version(path, document);
-    return toByteArray(VersionMasker(path, {&version}, schemaText).maskedFile(version));
+    const VersionMasker masker(path, {&version}, schemaText);
+    return toByteArray(file.empty()
+                           ? masker.maskedFile(version)
+                           : masker.maskedFiles({file, fileOfEntry(version.document.at("config").at(file))})[0]);
 }
 
 } // namespace nesoi

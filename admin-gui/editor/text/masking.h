@@ -33,8 +33,9 @@ namespace nesoi
                                         const QByteArray &schemaText = {});
 
 /// Returns the file of an application with the same lines, but with its secrets masked. Empty if it has no file.
+/// file: its path, if the application is a folder.
 [[nodiscard]] QByteArray maskedFileOf(const ResourcePath &path, const QByteArray &document,
-                                      const QByteArray &schemaText = {});
+                                      const QByteArray &schemaText = {}, const std::string &file = {});
 
 /// Masks a text as it stands in an editor. It keeps its lines and its layout.
 struct EditorMasker {

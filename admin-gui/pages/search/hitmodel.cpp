@@ -3,9 +3,11 @@
 
 #include "pages/search/hitmodel.h"
 
+#include "editor/text/linediff.h"
 #include "editor/text/masking.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace nesoi
 {
@@ -25,17 +27,19 @@ void HitModel::add(const QList<TextMatch> &matches)
     for (const TextMatch &match : matches) {
         const qsizetype index = m_matches.size();
         m_matches << match;
-        rows.append(Row{index});
-        const qsizetype fileLines = match.file.count('\n') + (match.file.endsWith('\n') ? 0 : 1);
         for (qsizetype i = 0; i < match.hits.size(); ++i) {
             const SearchHit &hit = match.hits.at(i);
+            if (i == 0 || hit.file != match.hits.at(i - 1).file)
+                rows.append({index, i});
             const auto isSameText = [&](qsizetype other) {
-                return other >= 0 && other < match.hits.size() && match.hits.at(other).isInFile == hit.isInFile;
+                return other >= 0 && other < match.hits.size() && match.hits.at(other).isInFile == hit.isInFile
+                    && match.hits.at(other).file == hit.file;
             };
             if (hit.line - 1 > (isSameText(i - 1) ? rows.last().line : 0))
                 rows.append({index, i, hit.line - 1});
             rows.append({index, i, hit.line});
-            if (isSameText(i + 1) ? hit.line + 1 < match.hits.at(i + 1).line : !hit.isInFile || hit.line < fileLines)
+            if (isSameText(i + 1) ? hit.line + 1 < match.hits.at(i + 1).line
+                                  : !hit.isInFile || hit.line < std::ssize(splitLines(match.textOf(hit))))
                 rows.append({index, i, hit.line + 1});
         }
     }
@@ -78,12 +82,12 @@ const SearchHit &HitModel::hitAt(int row) const
 const QByteArrayList &HitModel::shownLines(int row) const
 {
     const TextMatch &match = matchAt(row);
-    const bool isInFile = hitAt(row).isInFile;
-    QByteArrayList &lines = m_lines[{m_rows.at(row).match, isInFile}];
+    const SearchHit &hit = hitAt(row);
+    QByteArrayList &lines = m_lines[{m_rows.at(row).match, hit.isInFile, hit.file}];
     if (lines.isEmpty() && m_showsSecrets)
-        lines = (isInFile ? match.file : match.document).split('\n');
-    else if (lines.isEmpty() && isInFile)
-        lines = maskedFileOf(match.path, match.document, match.schema).split('\n');
+        lines = match.textOf(hit).split('\n');
+    else if (lines.isEmpty() && hit.isInFile)
+        lines = maskedFileOf(match.path, match.document, match.schema, hit.file.toStdString()).split('\n');
     else if (lines.isEmpty())
         lines = maskedDocument(match.path, match.document, match.schema).split('\n');
     return lines;
@@ -93,14 +97,15 @@ HitModel::Line HitModel::lineAt(int row) const
 {
     const TextMatch &match = matchAt(row);
     const int number = m_rows.at(row).line;
-    if (number == 0)
-        return {.after = QString::fromLatin1(match.path.text())};
+    if (const QByteArray &file = hitAt(row).file; number == 0)
+        return {.after = QString::fromUtf8(match.path.text() + (file.isEmpty() ? "" : "/files/") + file)};
     const QByteArray line = shownLines(row).value(number - 1);
     const auto part = [&line](qsizetype begin, qsizetype size) {
         return QString::fromUtf8(line.mid(begin, size)).remove(u'\r').replace(u'\t', u"    "_s);
     };
     const auto [begin, size] = hitAt(row).range;
-    const QByteArrayView text = hitAt(row).isInFile ? match.file : match.document;
+    const QByteArray content = match.textOf(hitAt(row));
+    const QByteArrayView text = content;
     const QByteArrayView head = text.first(begin + size).sliced(text.first(begin).lastIndexOf('\n') + 1);
     // A mask before the hit moves it, and a mask over the hit hides it.
     const qsizetype column = line.startsWith(head) ? head.size() - size : line.lastIndexOf(head.last(size));
@@ -146,8 +151,10 @@ QVariant HitModel::checkState(int row) const
     if (m_rows.at(row).line > 0)
         return isHit(row) && hitAt(row).isReplaceable ? QVariant(hitAt(row).isChosen ? Qt::Checked : Qt::Unchecked)
                                                       : QVariant();
-    const auto replaceable = std::ranges::count_if(matchAt(row).hits, &SearchHit::isReplaceable);
-    const auto chosen = std::ranges::count_if(matchAt(row).hits, &SearchHit::isChosen);
+    auto hits
+        = matchAt(row).hits | std::views::filter([&](const SearchHit &hit) { return hit.file == hitAt(row).file; });
+    const auto replaceable = std::ranges::count_if(hits, &SearchHit::isReplaceable);
+    const auto chosen = std::ranges::count_if(hits, &SearchHit::isChosen);
     if (replaceable == 0)
         return {};
     return chosen == 0 ? Qt::Unchecked : chosen < replaceable ? Qt::PartiallyChecked : Qt::Checked;
@@ -166,7 +173,7 @@ bool HitModel::setData(const QModelIndex &index, const QVariant &value, int role
     const Row &row = m_rows.at(index.row());
     QList<SearchHit> &hits = m_matches[row.match].hits;
     for (qsizetype i = 0; i < hits.size(); ++i) {
-        if (row.line == 0 || i == row.hit)
+        if (row.line == 0 ? hits[i].file == hits[row.hit].file : i == row.hit)
             hits[i].isChosen = hits[i].isReplaceable && value.toInt() == Qt::Checked;
     }
     reportChange();

@@ -7,7 +7,9 @@
 
 #include <QAbstractListModel>
 #include <QByteArrayList>
-#include <QHash>
+
+#include <map>
+#include <tuple>
 
 namespace nesoi
 {
@@ -49,7 +51,7 @@ private:
     struct Row {
         qsizetype match;
         qsizetype hit = 0;
-        int line = 0; ///< 0: the row of the resource. If it is not the line of the hit, it is one next to it.
+        int line = 0; ///< 0: the row of the resource or of its file. Otherwise the line of the hit, or one next to it.
     };
 
     [[nodiscard]] bool isHit(int row) const { return m_rows.at(row).line == hitAt(row).line; }
@@ -60,8 +62,8 @@ private:
     QList<TextMatch> m_matches;
     QList<Row> m_rows;
     bool m_showsSecrets = false;
-    /// By the index of the match and SearchHit::isInFile. Only texts that come into view are masked.
-    mutable QHash<std::pair<qsizetype, bool>, QByteArrayList> m_lines;
+    /// By the index of the match, SearchHit::isInFile and its file. Only texts that come into view are masked.
+    mutable std::map<std::tuple<qsizetype, bool, QByteArray>, QByteArrayList> m_lines;
 };
 
 } // namespace nesoi

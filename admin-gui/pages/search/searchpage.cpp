@@ -198,9 +198,9 @@ void SearchPage::openHit(const QModelIndex &index)
 {
     const TextMatch &match = m_hits->matchAt(index.row());
     const SearchHit &hit = m_hits->hitAt(index.row());
-    const QByteArray text = (hit.isInFile ? match.file : match.document).sliced(hit.range.begin, hit.range.size);
+    const QByteArray text = match.textOf(hit).sliced(hit.range.begin, hit.range.size);
     Place place = placeOf(match.path);
-    place.hit = {QString::fromUtf8(text), hit.line, hit.isInFile};
+    place.hit = {QString::fromUtf8(text), hit.line, hit.isInFile, hit.file};
     m_hasOpenedMatch = true;
     m_context.open(place);
 }

@@ -6,6 +6,7 @@
 #include "client/jobs/applicationfile.h"
 #include "common/text/textfinder.h"
 #include "editor/text/masking.h"
+#include "resource/folderchecks.h"
 
 #include <algorithm>
 #include <iterator>
@@ -111,13 +112,25 @@ QList<SearchHit> hitsIn(const QByteArray &content, const TextQuery &query, bool 
     return hits;
 }
 
-QByteArray withHitsReplaced(const TextMatch &match, bool isFile, const QByteArray &replacement)
+/// Returns the files of a folder, or the file of another application under an empty path.
+FolderFiles filesOfApplication(const ResourcePath &path, const QByteArray &document)
 {
-    const QByteArrayView content = isFile ? match.file : match.document;
+    if (const auto file = hasConfigFile(path, document) ? ParsedVersion(path, document).file : std::nullopt)
+        return {{"", *file}};
+    if (path.kind() != ResourceKind::Application || !isFolderText(document))
+        return {};
+    auto files = filesOfFolder(parseJsonOrNull(asStd(document)).at("config"));
+    return files ? *std::move(files) : FolderFiles();
+}
+
+/// Returns the text in which a hit is.
+QByteArray withHitsReplaced(const TextMatch &match, const SearchHit &place, const QByteArray &replacement)
+{
+    const QByteArray content = match.textOf(place);
     QByteArray result;
     qsizetype done = 0;
     for (const SearchHit &hit : match.hits) {
-        if (!hit.isChosen || hit.isInFile != isFile)
+        if (!hit.isChosen || hit.isInFile != place.isInFile || hit.file != place.file)
             continue;
         result.append(content.sliced(done, hit.range.begin - done));
         result.append(hit.isEscaped ? escapedForJson(replacement) : replacement);
@@ -131,10 +144,15 @@ QByteArray withHitsReplaced(const TextMatch &match, bool isFile, const QByteArra
 TextMatch findHits(const ResourcePath &path, const QByteArray &document, const TextQuery &query)
 {
     TextMatch match{path, document};
-    const bool hasFile = hasConfigFile(path, document);
-    if (const auto file = hasFile ? ParsedVersion(path, document).file : std::nullopt) {
-        match.file = QByteArray::fromStdString(file->text);
-        match.hits = hitsIn(match.file, query, true);
+    const FolderFiles files = filesOfApplication(path, document);
+    const bool hasFile = !files.empty() || hasConfigFile(path, document);
+    for (const auto &[name, file] : files) {
+        const QByteArray text = toByteArray(file.text);
+        for (SearchHit hit : hitsIn(text, query, true)) {
+            hit.file = toByteArray(name);
+            match.files[hit.file] = text;
+            match.hits << hit;
+        }
     }
     const bool isInFile = !match.hits.isEmpty();
     const QList<PlacedMember> members = findMembers(document).value_or(QList<PlacedMember>());
@@ -151,13 +169,17 @@ TextMatch findHits(const ResourcePath &path, const QByteArray &document, const T
 
 QByteArray replaceHits(const TextMatch &match, const QByteArray &replacement)
 {
-    QByteArray document = withHitsReplaced(match, false, replacement);
-    const QByteArray text = withHitsReplaced(match, true, replacement);
-    std::optional<ConfigFile> file = text == match.file ? std::nullopt : ParsedVersion(match.path, match.document).file;
-    if (!file || findJsonError(document))
+    QByteArray document = withHitsReplaced(match, {}, replacement);
+    FolderFiles files = filesOfApplication(match.path, match.document);
+    bool changesFile = false;
+    for (const auto &[name, old] : match.files.asKeyValueRange()) {
+        const QByteArray text = withHitsReplaced(match, {.range = {}, .isInFile = true, .file = name}, replacement);
+        files[name.toStdString()].text = text.toStdString();
+        changesFile = changesFile || text != old;
+    }
+    if (!changesFile || findJsonError(document))
         return document;
-    file->text = text.toStdString();
-    return withFile(document, *file);
+    return files.contains("") ? withFile(document, files[""]) : withFolderFiles(document, files);
 }
 
 } // namespace nesoi

@@ -7,6 +7,7 @@
 #include "resource/resourcepath.h"
 
 #include <QList>
+#include <QMap>
 #include <QString>
 
 namespace nesoi
@@ -32,6 +33,7 @@ struct SearchHit {
     bool isEscaped = false; ///< It is inside a JSON string, so quotes and backslashes in a new text must be escaped.
     bool isReplaceable = true;
     bool isChosen = true;
+    QByteArray file{}; ///< The path of the file, if it is in a folder.
 };
 
 /// A resource and the places at which it contains a text.
@@ -39,8 +41,10 @@ struct TextMatch {
     ResourcePath path;
     QByteArray document; ///< As storedText() returns it.
     QByteArray schema{}; ///< Of an application. Empty: it has none.
-    QByteArray file{}; ///< The text of an application's file. Empty: it has none that counts.
-    QList<SearchHit> hits{}; ///< First those in the file, each kind in the order of its text.
+    QMap<QByteArray, QByteArray> files{}; ///< The texts of the files with hits, by SearchHit::file.
+    QList<SearchHit> hits{}; ///< First those in files, each kind in the order of its text.
+
+    [[nodiscard]] QByteArray textOf(const SearchHit &hit) const { return hit.isInFile ? files[hit.file] : document; }
 };
 
 /// Finds a text in a resource. Inside a JSON string, it finds the escaped form. Elsewhere the text is JSON, such as
