@@ -57,6 +57,9 @@ ImportedFile readImportedFile(const QString &file)
 
 Result<QByteArray, QString> readFile(const QString &file)
 {
+    if (QFileInfo(file).isDir())
+        return FileExchange::tr(
+            "This is a folder. Store it with “nesoi put /app/NAME/config FOLDER”. You can then edit its files here.");
     QFile read(file);
     if (!read.open(QIODevice::ReadOnly))
         return read.errorString();
