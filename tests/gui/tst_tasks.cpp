@@ -6,6 +6,7 @@
 #include "client/jobs/resourcetexts.h"
 #include "consolefixture.h"
 #include "editing/form/configeditor.h"
+#include "editing/form/foldereditor.h"
 #include "editing/places.h"
 #include "editing/resource/mergedialog.h"
 #include "editor/diffview.h"
@@ -135,6 +136,7 @@ class TasksTest : public QObject
 private Q_SLOTS:
     void replaceAHostNameEverywhereAndUndoIt();
     void makeAnApplicationFromAYamlFile();
+    void changeTheFilesOfAFolder();
     void removeADeadNode();
     void tellAPartitionFromDeadNodes();
     void findOutWhyAWebHookFails();
@@ -216,6 +218,51 @@ void TasksTest::makeAnApplicationFromAYamlFile()
     RestClient rest(fixture.node(0).port());
     QCOMPARE(rest.get("/app/shop/config").body, yaml);
     QCOMPARE(jsonOf(rest.get("/app/shop"))[u"config"][u"database"][u"url"].toString(), u"pg://db1"_s);
+}
+
+void TasksTest::changeTheFilesOfAFolder()
+{
+    const QByteArray site = "server {\r\n    listen 80;\r\n    include parts/*;\r\n}";
+    const QByteArray binary("\xFF\0\r\x85\n", 5);
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1));
+    QVERIFY(fixture.put("/app/web/config?format=folder", R"({"db.yaml": "password: hidden\npool: 20\n"})"));
+    QVERIFY(fixture.put("/app/web/files/site.conf", site) && fixture.put("/app/web/files/logo.bin", binary));
+    QVERIFY(fixture.connect());
+    MainWindow &window = fixture.console().window();
+    window.resize(1280, 800);
+    window.open({pageId::applications, u"/app/web"_s});
+    const auto &folder = *window.findChild<FolderEditor *>();
+    const auto &files = *folder.findChild<QListWidget *>();
+    QVERIFY(waitFor([&] { return files.isVisible() && files.count() == 3; }));
+
+    User user(window);
+    user.click(*files.viewport(), files.visualItemRect(files.item(2)).center());
+    folder.file().pane().select({site.indexOf("80"), 0});
+    QTest::keyClicks(&folder.file().pane(), u"80"_s);
+    QVERIFY(user.click(u"Add File…"_s));
+    QTest::keyClicks(openDialog<QDialog>(window)->findChild<QLineEdit *>(), u"parts/gzip"_s);
+    takePictureOfDialog(u"task-folder-add"_s);
+    QVERIFY(user.click(u"applyPath"_s));
+    QTest::keyClicks(&folder.file().pane(), u"gzip on;"_s);
+    QCOMPARE(files.item(1)->text(), u"logo.bin"_s);
+    QCOMPARE(files.item(3)->text(), u"site.conf •"_s);
+    takePicture(window, u"task-folder"_s);
+    QVERIFY(user.click(u"save"_s));
+    const PlanReview review(window);
+    const QAbstractItemModel &changes = *review.child<QAbstractItemView>("changes").model();
+    QCOMPARE(changes.rowCount(), 2);
+    QCOMPARE(changes.index(0, 0).data().toString(), u"parts/gzip (added)"_s);
+    QCOMPARE(changes.index(1, 0).data().toString(), u"site.conf (changed)"_s);
+    takePicture(review.dialog(), u"task-folder-review"_s);
+    QVERIFY(review.send());
+
+    RestClient rest(fixture.node(0).port());
+    QCOMPARE(rest.get("/app/web/files/site.conf").body, QByteArray(site).replace("80", "8080"));
+    QCOMPARE(rest.get("/app/web/files/parts/gzip").body, "gzip on;"_ba);
+    QCOMPARE(rest.get("/app/web/files/db.yaml").body, "password: hidden\npool: 20\n"_ba);
+    QCOMPARE(rest.get("/app/web/files/logo.bin").body, binary);
+    QTRY_COMPARE(files.item(3)->text(), u"site.conf"_s);
 }
 
 void TasksTest::removeADeadNode()
