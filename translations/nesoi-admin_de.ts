@@ -393,6 +393,23 @@
         <source>&amp;Copy and Close</source>
         <translation>&amp;Kopieren und schließen</translation>
     </message>
+    <message>
+        <source>The file was not saved: %1. Try again, or copy the token.</source>
+        <extracomment>%1: the reason.</extracomment>
+        <translation>Die Datei wurde nicht gespeichert: %1. Versuchen Sie es erneut, oder kopieren Sie das Token.</translation>
+    </message>
+    <message>
+        <source>Only you can read the saved file. Use it with this command:</source>
+        <translation>Nur Sie können die gespeicherte Datei lesen. Verwenden Sie sie mit diesem Befehl:</translation>
+    </message>
+    <message>
+        <source>The file has no CA, so clients must already trust the nodes.</source>
+        <translation>Die Datei enthält keine CA, daher müssen Clients den Knoten bereits vertrauen.</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Context File…</source>
+        <translation>Als Kontextdatei &amp;speichern…</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -518,6 +535,14 @@
         <source>Applications appear as soon as a node can be reached.</source>
         <translation>Anwendungen erscheinen, sobald ein Knoten antwortet.</translation>
     </message>
+    <message>
+        <source>Only Failing</source>
+        <translation>Nur fehlerhafte</translation>
+    </message>
+    <message>
+        <source>No application is known to be failing</source>
+        <translation>Es ist keine fehlerhafte Anwendung bekannt</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ApplicationModel</name>
@@ -530,6 +555,18 @@
         <source>Updated</source>
         <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Aktualisiert</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>How many instances serve with the application.</source>
+        <translation>Wie viele Instanzen mit der Anwendung in Betrieb sind.</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
     </message>
 </context>
 <context>
@@ -670,18 +707,6 @@
         <translation>Die ganze Ressource</translation>
     </message>
     <message>
-        <source>Encoding of the file</source>
-        <translation>Kodierung der Datei</translation>
-    </message>
-    <message>
-        <source>Line break at the end</source>
-        <translation>Zeilenumbruch am Ende</translation>
-    </message>
-    <message>
-        <source>Line breaks</source>
-        <translation>Zeilenumbrüche</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>Datei</translation>
     </message>
@@ -758,15 +783,6 @@
         <translation>Versionen der Secrets</translation>
     </message>
     <message>
-        <source>Version of the secret %1</source>
-        <extracomment>%1: name of a secret.</extracomment>
-        <translation>Version des Secrets %1</translation>
-    </message>
-    <message>
-        <source>Encoding of the secret %1</source>
-        <translation>Kodierung des Secrets %1</translation>
-    </message>
-    <message>
         <source>%1 (not in the configuration)</source>
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (nicht in der Konfiguration)</translation>
@@ -774,11 +790,6 @@
     <message>
         <source>Spelling of the patches</source>
         <translation>Schreibweise der Patches</translation>
-    </message>
-    <message>
-        <source>Spelling of the patch for %1</source>
-        <extracomment>%1: name of a host or a label.</extracomment>
-        <translation>Schreibweise des Patches für %1</translation>
     </message>
 </context>
 <context>
@@ -913,10 +924,6 @@
         <translation>&amp;Rückgängig machen…</translation>
     </message>
     <message>
-        <source>Undoes the selected changes. Shows the differences before anything is sent.</source>
-        <translation>Macht die ausgewählten Änderungen rückgängig. Zeigt die Unterschiede, bevor etwas gesendet wird.</translation>
-    </message>
-    <message>
         <source>E&amp;xport…</source>
         <translation>E&amp;xportieren…</translation>
     </message>
@@ -961,6 +968,26 @@
     <message>
         <source>Lists what was different at an earlier time, and lets you restore it</source>
         <translation>Zeigt, was zu einem früheren Zeitpunkt anders war, und kann es wiederherstellen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) selected</source>
+        <translation>
+            <numerusform>%Ln Änderung ausgewählt</numerusform>
+            <numerusform>%Ln Änderungen ausgewählt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A change on another node has overwritten this one.</source>
+        <translation>Eine Änderung auf einem anderen Knoten hat diese überschrieben.</translation>
+    </message>
+    <message>
+        <source>Apply &amp;Again…</source>
+        <extracomment>Button: repeats a change that another one has overwritten.</extracomment>
+        <translation>Erneut &amp;anwenden…</translation>
+    </message>
+    <message>
+        <source>Undoes the selected changes, and keeps the later ones. Shows the differences before anything is sent.</source>
+        <translation>Macht die ausgewählten Änderungen rückgängig und behält die späteren. Zeigt die Unterschiede, bevor etwas gesendet wird.</translation>
     </message>
 </context>
 <context>
@@ -1053,6 +1080,20 @@
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Offline. So war es vor %1.</translation>
+    </message>
+    <message>
+        <source>Suspicion: %1</source>
+        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
+        <translation>Verdacht: %1</translation>
+    </message>
+    <message>
+        <source>Compared: %1</source>
+        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
+        <translation>Abgleich: %1</translation>
+    </message>
+    <message>
+        <source>Clock offset: %1</source>
+        <translation>Zeitabweichung: %1</translation>
     </message>
 </context>
 <context>
@@ -1724,6 +1765,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::CopyLinkAction</name>
+    <message>
+        <source>The link was copied: %1</source>
+        <translation>Der Link wurde kopiert: %1</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <extracomment>Copies the address of what the console shows, for a web browser.</extracomment>
+        <translation>Link kopieren</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::CopyPlan</name>
     <message>
         <source>Tick the keys that you want to copy. All others stay as they are.</source>
@@ -2087,10 +2140,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln unveränderte Zeilen</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Other fields of the document</source>
-        <translation>Andere Felder des Dokuments</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -2134,7 +2183,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>&amp;Redo</source>
-        <translation>&amp;Wiederherstellen</translation>
+        <translation>&amp;Wiederholen</translation>
     </message>
     <message>
         <source>Cu&amp;t</source>
@@ -2187,19 +2236,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Now</source>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>Jetzt</translation>
-    </message>
-    <message>
-        <source>Your last edit for “%1” in %2 was not kept</source>
-        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
-        <translation>Ihre letzte Bearbeitung für „%1“ in %2 wurde nicht übernommen</translation>
-    </message>
-    <message>
-        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
-        <translation>Sie ließ sich nicht in einen Patch umwandeln. Prüfen Sie im Entwurf, was Sie vor dem Fehler eingegeben haben.</translation>
-    </message>
-    <message>
-        <source>Copy the text</source>
-        <translation>Text kopieren</translation>
     </message>
     <message>
         <source>It is not known whether %1 was saved</source>
@@ -2263,10 +2299,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Diese Ressource wurde anderswo gelöscht</translation>
     </message>
     <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>Was Sie hier sehen, ist alles, was davon übrig ist.</translation>
-    </message>
-    <message>
         <source>Create again…</source>
         <translation>Erneut anlegen…</translation>
     </message>
@@ -2298,6 +2330,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Retry</source>
         <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>You can create it again with the text that you see here.</source>
+        <translation>Sie können sie mit dem hier gezeigten Text erneut anlegen.</translation>
     </message>
 </context>
 <context>
@@ -2404,6 +2440,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
         <translation>Dies ist eine Kontextdatei. Wählen Sie „Kontextdatei importieren“ im Menü Datei.</translation>
     </message>
+    <message>
+        <source>This is a folder. Store it with “nesoi put /app/NAME/config FOLDER”. You can then edit its files here.</source>
+        <translation>Dies ist ein Ordner. Speichern Sie ihn mit „nesoi put /app/NAME/config ORDNER“. Danach können Sie seine Dateien hier bearbeiten.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::FindBar</name>
@@ -2482,6 +2522,90 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::FolderEditor</name>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Add File…</source>
+        <translation>Datei hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Rename File…</source>
+        <translation>Datei umbenennen…</translation>
+    </message>
+    <message>
+        <source>Remove File</source>
+        <translation>Datei entfernen</translation>
+    </message>
+    <message>
+        <source>%1 •</source>
+        <translation>%1 •</translation>
+    </message>
+    <message>
+        <source>%1, edited</source>
+        <translation>%1, bearbeitet</translation>
+    </message>
+    <message>
+        <source>New File</source>
+        <translation>Neue Datei</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>%1 umbenennen</translation>
+    </message>
+    <message>
+        <source>The path in the folder, such as sites/shop.conf</source>
+        <translation>Der Pfad im Ordner, zum Beispiel sites/shop.conf</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>“%1” already exists. Choose another name.</source>
+        <translation>„%1“ gibt es schon. Wählen Sie einen anderen Namen.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HandOverDialog</name>
+    <message>
+        <source>Hand over the vote of %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Die Stimme von %1 übergeben?</translation>
+    </message>
+    <message>
+        <source>New voter</source>
+        <translation>Neuer stimmberechtigter Knoten</translation>
+    </message>
+    <message>
+        <source>The other voters keep their votes. Checking that they are running takes a few seconds.</source>
+        <translation>Die anderen Knoten behalten ihre Stimmen. Die Prüfung, ob sie laufen, dauert einige Sekunden.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote</source>
+        <translation>Stimme über&amp;geben</translation>
+    </message>
+    <message>
+        <source>All running nodes have a vote already. Add a node first.</source>
+        <translation>Alle laufenden Knoten haben bereits eine Stimme. Fügen Sie zuerst einen Knoten hinzu.</translation>
+    </message>
+    <message>
+        <source>The voters have changed meanwhile. Close this dialog, and check them.</source>
+        <translation>Die stimmberechtigten Knoten haben sich inzwischen geändert. Schließen Sie diesen Dialog, und prüfen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because %1 is silent. Check that it is running.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Es wurde nichts geändert, weil sich %1 nicht meldet. Prüfen Sie, ob der Knoten läuft.</translation>
+    </message>
+    <message>
+        <source>The handover has begun. It is complete once no outgoing voter is listed.</source>
+        <translation>Die Übergabe hat begonnen. Sie ist abgeschlossen, sobald kein Knoten mehr als „noch stimmberechtigt“ aufgeführt ist.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -2527,6 +2651,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>Ein Chat erhält Nachrichten für Menschen. Seine Adresse ist ein Secret, daher wird nur ihr Anfang wieder angezeigt.</translation>
+    </message>
+    <message>
+        <source>End each message with a link to the web page</source>
+        <extracomment>Check box of a web-hook for a chat.</extracomment>
+        <translation>Jede Nachricht mit einem Link zur Webseite beenden</translation>
+    </message>
+    <message>
+        <source>The nodes need the option --public-url for this.</source>
+        <translation>Dafür brauchen die Knoten die Option --public-url.</translation>
     </message>
 </context>
 <context>
@@ -3206,17 +3339,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>keine</translation>
     </message>
     <message>
-        <source>Refused the stored version. %1</source>
-        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
-        <translation>Hat die gespeicherte Version verweigert. %1</translation>
-    </message>
-    <message>
         <source>Its file is current, but its program was not restarted or signalled.</source>
         <translation>Ihre Datei ist aktuell, aber ihr Programm wurde nicht neu gestartet und hat kein Signal erhalten.</translation>
     </message>
     <message>
         <source>Its token may not read the application.</source>
         <translation>Das Token der Instanz darf die Anwendung nicht lesen.</translation>
+    </message>
+    <message>
+        <source>It is still reading the application.</source>
+        <extracomment>These say why an instance has no configuration.</extracomment>
+        <translation>Die Instanz liest die Anwendung noch.</translation>
+    </message>
+    <message>
+        <source>The application does not exist.</source>
+        <translation>Die Anwendung existiert nicht.</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret.</source>
+        <translation>Die Instanz kann ein Secret nicht abrufen.</translation>
     </message>
 </context>
 <context>
@@ -3283,16 +3424,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Intakte Version zurückholen…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
-        <translation>Unterschied</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
-        <translation>Zeitleiste</translation>
-    </message>
-    <message>
         <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
         <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
         <translation>Der Reihe nach: %L1 fertig, %L2 im Test, %L3 wartend</translation>
@@ -3305,6 +3436,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No instance is registered. Start one with: %1</source>
         <extracomment>%1: a command.</extracomment>
         <translation>Keine Instanz ist registriert. Starten Sie eine mit: %1</translation>
+    </message>
+    <message>
+        <source>Hurry…</source>
+        <extracomment>Button: gives a change to all instances at once, instead of one after the other.</extracomment>
+        <translation>Beschleunigen…</translation>
+    </message>
+    <message>
+        <source>See the Overview for more.</source>
+        <extracomment>After the worst problem of an application. “Overview” is a page.</extracomment>
+        <translation>Mehr dazu steht in der Übersicht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln site(s) without a live instance: %1.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>
+            <numerusform>An %Ln Standort läuft keine Instanz: %1.</numerusform>
+            <numerusform>An %Ln Standorten läuft keine Instanz: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hide Difference</source>
+        <extracomment>Button: shows or hides how two versions of a configuration differ.</extracomment>
+        <translation>Unterschied verbergen</translation>
+    </message>
+    <message>
+        <source>Show Difference</source>
+        <translation>Unterschied zeigen</translation>
+    </message>
+    <message>
+        <source>This version has failed on its canaries. If it is bad, the whole service will fail.</source>
+        <translation>Diese Version ist auf ihren Canary-Instanzen fehlgeschlagen. Ist sie fehlerhaft, fällt der ganze Dienst aus.</translation>
     </message>
 </context>
 <context>
@@ -3320,7 +3482,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>&amp;Redo</source>
-        <translation>&amp;Wiederherstellen</translation>
+        <translation>&amp;Wiederholen</translation>
     </message>
     <message>
         <source>Cu&amp;t</source>
@@ -3506,46 +3668,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 needs a token</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 erfordert ein Token</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MemberCard</name>
-    <message>
-        <source>Id</source>
-        <extracomment>Of a member: 16 hexadecimal digits</extracomment>
-        <translation>Id</translation>
-    </message>
-    <message>
-        <source>Clock offset</source>
-        <translation>Zeitabweichung</translation>
-    </message>
-    <message>
-        <source>Generation</source>
-        <extracomment>Of a member: number of its starts</extracomment>
-        <translation>Generation</translation>
-    </message>
-    <message>
-        <source>Gossip heartbeat</source>
-        <translation>Gossip-Heartbeat</translation>
-    </message>
-    <message>
-        <source>Priority</source>
-        <extracomment>Of a member: used for the election of a leader</extracomment>
-        <translation>Priorität</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>Version</translation>
-    </message>
-    <message>
-        <source>Compared</source>
-        <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
-        <translation>Abgleich</translation>
-    </message>
-    <message>
-        <source>Suspicion</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Verdacht</translation>
     </message>
 </context>
 <context>
@@ -3788,6 +3910,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1 to %3 are numbers of nodes.</extracomment>
         <translation>Aktive stimmberechtigte Knoten: %L1 von %L2. Eine Mehrheit braucht %L3.</translation>
     </message>
+    <message>
+        <source>in a minority</source>
+        <extracomment>State of a member of the cluster: it reaches no majority of the members</extracomment>
+        <translation>in der Minderheit</translation>
+    </message>
+    <message>
+        <source>running, but cut off</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but reaches no majority of the members</extracomment>
+        <translation>läuft, aber abgeschnitten</translation>
+    </message>
+    <message>
+        <source>running, but out of reach</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but not to the connected node</extracomment>
+        <translation>läuft, aber unerreichbar</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3818,19 +3955,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Aus dem Cluster ent&amp;fernen…</translation>
     </message>
     <message>
-        <source>Table</source>
-        <extracomment>Title of a tab with a table of the nodes.</extracomment>
-        <translation>Tabelle</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Title of a tab with a map of the nodes.</extracomment>
-        <translation>Karte</translation>
-    </message>
-    <message>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>&amp;Mit diesem Knoten vergleichen</translation>
+    </message>
+    <message>
+        <source>Only an administrator with a writable connection can hand over the vote.</source>
+        <translation>Nur ein Administrator mit einer Verbindung ohne Schreibschutz kann die Stimme übergeben.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote…</source>
+        <translation>Stimme über&amp;geben…</translation>
     </message>
 </context>
 <context>
@@ -4113,13 +4248,98 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>It is not known whether the warning was acknowledged</source>
         <translation>Es ist nicht bekannt, ob die Warnung quittiert wurde</translation>
     </message>
+    <message>
+        <source>no site</source>
+        <translation>ohne Standort</translation>
+    </message>
+    <message>
+        <source>others</source>
+        <extracomment>Stands for the remaining sites of an application.</extracomment>
+        <translation>andere</translation>
+    </message>
+    <message numerus="yes">
+        <source>%L1 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>%L1 von %Ln Instanz in Ordnung</numerusform>
+            <numerusform>%L1 von %Ln Instanzen in Ordnung</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>Der Befehl wurde kopiert.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Befehl kopieren</translation>
+    </message>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Eine Konfiguration speichern</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Ziehen Sie eine Konfigurationsdatei auf dieses Fenster, oder wählen Sie eine aus.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Datei wählen…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Einen Dienst registrieren</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Legen Sie hier seinen ersten Host an, oder lassen Sie Ihr Programm sich selbst registrieren.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>Neuer Dienst…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Vorhandene Daten importieren</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Übernehmen Sie den Export eines anderen Nesoi-Clusters.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importieren…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Running applications</source>
+        <translation>Laufende Anwendungen</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Zustand und laufende Version unbekannt</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>Dieser Knoten ist zu alt, um Instanzen aufzulisten. Aktualisieren Sie ihn auf Release 0.5.0 oder neuer.</translation>
+    </message>
+    <message>
+        <source>No application has instances. They appear here when you start them with “nesoi run --srv”.</source>
+        <translation>Keine Anwendung hat Instanzen. Sie erscheinen hier, sobald sie mit „nesoi run --srv“ gestartet werden.</translation>
+    </message>
+    <message>
+        <source>No instance is in service</source>
+        <translation>Keine Instanz ist in Betrieb</translation>
+    </message>
+    <message>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, soweit bekannt</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
-    <message>
-        <source>Overridden for %1</source>
-        <translation>Überschrieben für %1</translation>
-    </message>
     <message>
         <source>All instances</source>
         <translation>Alle Instanzen</translation>
@@ -4171,13 +4391,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Redo…</source>
-        <translation>Erneut anwenden…</translation>
+        <translation>Wiederholen…</translation>
     </message>
     <message numerus="yes">
         <source>Redo %Ln change(s)</source>
         <translation>
-            <numerusform>%Ln Änderung erneut anwenden</numerusform>
-            <numerusform>%Ln Änderungen erneut anwenden</numerusform>
+            <numerusform>%Ln Änderung wiederholen</numerusform>
+            <numerusform>%Ln Änderungen wiederholen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -4603,6 +4823,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
         <translation>Die Richtlinie „%1“ verbietet ungetestete Änderungen. Starten Sie eine Instanz, die die Änderung testen kann.</translation>
     </message>
+    <message>
+        <source>A restart budget applies, so the instances will take turns. To give them the change at once, tick “Emergency”.</source>
+        <translation>Es gilt ein Neustartbudget, daher kommen die Instanzen nacheinander an die Reihe. Damit alle die Änderung sofort erhalten, wählen Sie „Notfall“.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanRun</name>
@@ -4885,6 +5109,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This returns to the last version that worked, and undoes all later changes.</source>
         <translation>Dies stellt die letzte funktionierende Version wieder her und macht alle späteren Änderungen rückgängig.</translation>
     </message>
+    <message>
+        <source>This change does not fit the stored version. Edit that version instead.</source>
+        <translation>Diese Änderung passt nicht zur gespeicherten Version. Bearbeiten Sie stattdessen diese Version.</translation>
+    </message>
+    <message>
+        <source>A later change has also changed %1. Undo that change first.</source>
+        <translation>Eine spätere Änderung hat %1 ebenfalls geändert. Machen Sie zuerst jene Änderung rückgängig.</translation>
+    </message>
+    <message>
+        <source>Apply the change of %1 again</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Die Änderung von %1 erneut anwenden</translation>
+    </message>
+    <message>
+        <source>Another change has also changed %1. Use “Merge…” on the page “Changes”.</source>
+        <translation>Eine andere Änderung hat %1 ebenfalls geändert. Verwenden Sie „Zusammenführen…“ auf der Seite „Änderungen“.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -5038,7 +5279,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Paths or prefixes, such as “/srv/shop, /srv/prod-*”. Other services get a change at its promotion.</source>
-        <translation>Pfade oder Präfixe wie „/srv/shop, /srv/prod-*“. Andere Dienste erhalten eine Änderung bei ihrer Freigabe.</translation>
+        <translation>Pfade oder Präfixe wie „/srv/shop, /srv/prod-*“. Andere Dienste erhalten eine Änderung, wenn sie auf alle ausgeweitet wird.</translation>
     </message>
 </context>
 <context>
@@ -5483,6 +5724,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compare With Another Application…</source>
         <translation>Mit anderer Anwendung vergleichen…</translation>
     </message>
+    <message>
+        <source>An export leaves out the web-hooks for a prefix. Only a backup keeps them.</source>
+        <translation>Ein Export lässt die Web-Hooks für ein Präfix aus. Nur ein Backup enthält sie.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceCommands</name>
@@ -5924,12 +6169,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <name>nesoi::RolloutPlans</name>
     <message>
         <source>Promote the rollout of %1</source>
-        <translation>Rollout von %1 für alle freigeben</translation>
+        <translation>Rollout von %1 auf alle ausweiten</translation>
     </message>
     <message>
         <source>Promote</source>
         <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
-        <translation>Freigeben</translation>
+        <translation>Auf alle ausweiten</translation>
     </message>
     <message>
         <source>All instances get the change at once. It will no longer be rolled back if one of them fails.</source>
@@ -5937,11 +6182,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Abort the rollout of %1</source>
-        <translation>Rollout von %1 abbrechen</translation>
+        <translation>Rollout von %1 stoppen</translation>
     </message>
     <message>
         <source>Abort Rollout</source>
-        <translation>Rollout abbrechen</translation>
+        <translation>Rollout stoppen</translation>
     </message>
     <message>
         <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
@@ -5975,6 +6220,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The proposal ends, and its author sees your reason.</source>
         <translation>Der Vorschlag endet, und sein Autor sieht Ihren Grund.</translation>
+    </message>
+    <message>
+        <source>Hurry the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Änderung von %1 beschleunigen</translation>
+    </message>
+    <message>
+        <source>Give It to All Now</source>
+        <translation>Jetzt an alle geben</translation>
+    </message>
+    <message>
+        <source>All instances get the stored version at once, so the service may be interrupted. This is an emergency write.</source>
+        <translation>Alle Instanzen erhalten die gespeicherte Version gleichzeitig, daher kann der Dienst unterbrochen werden. Dies ist eine Notfalländerung.</translation>
+    </message>
+    <message>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>Diese Ressource wurde inzwischen geändert.</translation>
     </message>
 </context>
 <context>
@@ -6057,12 +6319,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Being promoted</source>
         <extracomment>State of a rollout: its change is about to be stored for all instances.</extracomment>
-        <translation>Wird freigegeben</translation>
+        <translation>Wird auf alle ausgeweitet</translation>
     </message>
     <message>
         <source>Promoted</source>
         <extracomment>State of a rollout: its change was stored for all instances.</extracomment>
-        <translation>Freigegeben</translation>
+        <translation>Auf alle ausgeweitet</translation>
     </message>
     <message>
         <source>The change was stored.</source>
@@ -6075,7 +6337,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Aborted in step %1 of %2</source>
-        <translation>Abgebrochen in Schritt %1 von %2</translation>
+        <translation>Gestoppt in Schritt %1 von %2</translation>
     </message>
     <message>
         <source>Superseded in step %1 of %2</source>
@@ -6107,10 +6369,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Gestartet von %1, %2.</translation>
     </message>
     <message>
-        <source>Reason: %1</source>
-        <translation>Grund: %1</translation>
-    </message>
-    <message>
         <source>Roll Out…</source>
         <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
         <translation>Ausrollen…</translation>
@@ -6122,11 +6380,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Promote…</source>
         <extracomment>Ends a rollout early and gives its change to all instances.</extracomment>
-        <translation>Freigeben…</translation>
+        <translation>Auf alle ausweiten…</translation>
     </message>
     <message>
         <source>Abort…</source>
-        <translation>Abbrechen…</translation>
+        <translation>Rollout stoppen…</translation>
     </message>
     <message>
         <source>Undo…</source>
@@ -6248,6 +6506,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because the policy does not name its service: %1</source>
         <translation>Übersprungen, weil die Richtlinie den Dienst nicht nennt: %1</translation>
     </message>
+    <message>
+        <source>Reason for the change: %1</source>
+        <translation>Grund der Änderung: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
@@ -6282,6 +6544,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Stored (%1)</source>
         <translation>Gespeichert (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SaveWatch</name>
+    <message>
+        <source>Your change of %1 was saved only on a node that is cut off or down</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Ihre Änderung von %1 wurde nur auf einem Knoten gespeichert, der abgeschnitten oder ausgefallen ist</translation>
+    </message>
+    <message>
+        <source>Your change of %1 was overwritten by a write that had not seen it</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Ihre Änderung von %1 wurde von einem Schreibvorgang überschrieben, der sie nicht kannte</translation>
+    </message>
+    <message>
+        <source>The console has kept your edit.</source>
+        <translation>Die Konsole hat Ihre Bearbeitung aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Apply Again…</source>
+        <extracomment>Button: reviews a change again that has not reached the cluster.</extracomment>
+        <translation>Erneut anwenden…</translation>
     </message>
 </context>
 <context>
@@ -7461,11 +7745,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>%1 von %2 in Ordnung</translation>
     </message>
     <message>
-        <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
-        <translation>Kurz zuvor wurde %1 geändert.</translation>
-    </message>
-    <message>
         <source>Review that change, and undo it if it is the cause.</source>
         <translation>Prüfen Sie diese Änderung, und machen Sie sie rückgängig, falls sie die Ursache ist.</translation>
     </message>
@@ -7868,6 +8147,49 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Restore that version from the history, or acknowledge this entry.</source>
         <translation>Stellen Sie diese Version aus dem Verlauf wieder her, oder quittieren Sie diesen Eintrag.</translation>
     </message>
+    <message>
+        <source>Start it, or hand its vote over to another node.</source>
+        <translation>Starten Sie ihn, oder übergeben Sie seine Stimme an einen anderen Knoten.</translation>
+    </message>
+    <message>
+        <source>The node is running, but cut off.</source>
+        <translation>Der Knoten läuft, ist aber abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>The node is running and sees a majority, but the connected node cannot reach it.</source>
+        <translation>Der Knoten läuft und sieht eine Mehrheit, aber der verbundene Knoten erreicht ihn nicht.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between the nodes.</source>
+        <translation>Prüfen Sie das Netzwerk und die Firewalls zwischen den Knoten.</translation>
+    </message>
+    <message>
+        <source>Site %1 has no live instance.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>Der Standort %1 hat keine laufende Instanz.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>Diese Standorte haben keine laufende Instanz: %1.</translation>
+    </message>
+    <message>
+        <source>Check the machines there, and their connection to the nodes.</source>
+        <translation>Prüfen Sie die Rechner dort und ihre Verbindung zu den Knoten.</translation>
+    </message>
+    <message>
+        <source>site lost</source>
+        <extracomment>State of a service that has no live instance in a site, such as a data centre.</extracomment>
+        <translation>Standort ausgefallen</translation>
+    </message>
+    <message>
+        <source>A change of %1 may be the cause.</source>
+        <extracomment>%1: path of an application. %2: a text such as &quot;just now&quot; or &quot;3 min ago&quot;.</extracomment>
+        <translation>Eine Änderung von %1 kann die Ursache sein.</translation>
+    </message>
+    <message>
+        <source>%1 was changed %2.</source>
+        <translation>%1 wurde %2 geändert.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>
@@ -7906,11 +8228,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
-        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
-        <translation>Schreiben Sie /app/NAME für eine Anwendung oder /srv/NAME für einen Dienst.</translation>
-    </message>
-    <message>
         <source>There is no application %1 yet: the web-hook waits for it.</source>
         <translation>Es gibt noch keine Anwendung %1: der Web-Hook wartet darauf.</translation>
     </message>
@@ -7922,6 +8239,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Watches</source>
         <extracomment>Label of a field: the application or service that a web-hook watches.</extracomment>
         <translation>Ü&amp;berwacht</translation>
+    </message>
+    <message>
+        <source>A web-hook for a prefix needs release 0.6.0 on all nodes. Upgrade them, or enter one application.</source>
+        <translation>Ein Web-Hook für ein Präfix braucht Release 0.6.0 auf allen Knoten. Aktualisieren Sie die Knoten, oder geben Sie eine einzelne Anwendung ein.</translation>
+    </message>
+    <message>
+        <source>Enter /app/NAME for an application, /app/PREFIX* for several, or /srv/NAME for a service.</source>
+        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME and PREFIX may be translated.</extracomment>
+        <translation>Schreiben Sie /app/NAME für eine Anwendung, /app/PRÄFIX* für mehrere oder /srv/NAME für einen Dienst.</translation>
     </message>
 </context>
 <context>
@@ -7947,6 +8273,21 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TileList</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <extracomment>The last tile stands for the nodes or applications that have no tile of their own.</extracomment>
+        <translation>
+            <numerusform>und %Ln mehr</numerusform>
+            <numerusform>und %Ln mehr</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>Alle zeigen</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TimePlot</name>
     <message>
         <source>Nothing measured yet</source>
@@ -7967,6 +8308,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restore…</source>
         <translation>Wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <extracomment>Title of a tab: the changes and rollouts of an application.</extracomment>
+        <translation>Verlauf</translation>
     </message>
 </context>
 <context>
@@ -8313,7 +8659,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>rollout promoted</source>
-        <translation>Rollout freigegeben</translation>
+        <translation>Rollout auf alle ausgeweitet</translation>
     </message>
     <message>
         <source>rollout rolled back</source>
@@ -8406,9 +8752,94 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>außer Betrieb genommen</translation>
     </message>
     <message>
-        <source>Proposed by %1</source>
-        <extracomment>%1: name of a user.</extracomment>
-        <translation>Vorgeschlagen von %1</translation>
+        <source>after %1</source>
+        <extracomment>When a proposal was rejected. Only the time of the proposal is known, which is %1.</extracomment>
+        <translation>nach %1</translation>
+    </message>
+    <message>
+        <source>Proposed by %1 on %2</source>
+        <extracomment>%1: name of a user. %2: a date and a time.</extracomment>
+        <translation>Vorgeschlagen von %1 am %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionPair</name>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>A fact about a file or a secret, such as &quot;Line breaks: CRLF&quot;.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>Die Datei ist leer.</translation>
+    </message>
+    <message>
+        <source>%1 (added)</source>
+        <extracomment>%1: path of a file in a folder.</extracomment>
+        <translation>%1 (hinzugefügt)</translation>
+    </message>
+    <message>
+        <source>%1 (changed)</source>
+        <translation>%1 (geändert)</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1 (entfernt)</translation>
+    </message>
+    <message>
+        <source>Patch for %1: %2</source>
+        <extracomment>%1: name of a host or a label. %2: such as &quot;site.conf (changed)&quot;.</extracomment>
+        <translation>Patch für %1: %2</translation>
+    </message>
+    <message>
+        <source>The patch removes this file.</source>
+        <translation>Der Patch entfernt diese Datei.</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Schreibweise des Patches für %1</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret. A filter, such as &quot;url&quot;, escapes its value.</extracomment>
+        <translation>Version des Secrets %1</translation>
+    </message>
+    <message>
+        <source>Filter for the secret %1</source>
+        <translation>Filter für das Secret %1</translation>
+    </message>
+    <message>
+        <source>Values that differ from the file</source>
+        <translation>Werte, die von der Datei abweichen</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Kodierung der Datei</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Zeilenumbruch am Ende</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Zeilenumbrüche</translation>
+    </message>
+    <message>
+        <source>Format of the file</source>
+        <translation>Format der Datei</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>ja</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>nein</translation>
+    </message>
+    <message>
+        <source>Other fields of the document</source>
+        <translation>Andere Felder des Dokuments</translation>
     </message>
 </context>
 <context>
@@ -8574,10 +9005,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::WriteNotice</name>
     <message>
-        <source>The node that has stored the change is cut off from the majority.</source>
-        <translation>Der Knoten, der die Änderung gespeichert hat, ist von der Mehrheit abgeschnitten.</translation>
-    </message>
-    <message>
         <source>The node has accepted the change alone, without the leader.</source>
         <translation>Der Knoten hat die Änderung allein angenommen, ohne den Leader.</translation>
     </message>
@@ -8588,6 +9015,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The node has accepted the change</source>
         <translation>Der Knoten hat die Änderung angenommen</translation>
+    </message>
+    <message>
+        <source>Saved only on a node that is cut off</source>
+        <translation>Nur auf einem abgeschnittenen Knoten gespeichert</translation>
     </message>
 </context>
 </TS>

@@ -393,6 +393,23 @@
         <source>&amp;Copy and Close</source>
         <translation>&amp;Copy and Close</translation>
     </message>
+    <message>
+        <source>The file was not saved: %1. Try again, or copy the token.</source>
+        <extracomment>%1: the reason.</extracomment>
+        <translation>The file was not saved: %1. Try again, or copy the token.</translation>
+    </message>
+    <message>
+        <source>Only you can read the saved file. Use it with this command:</source>
+        <translation>Only you can read the saved file. Use it with this command:</translation>
+    </message>
+    <message>
+        <source>The file has no CA, so clients must already trust the nodes.</source>
+        <translation>The file has no CA, so clients must already trust the nodes.</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Context File…</source>
+        <translation>&amp;Save as Context File…</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -518,6 +535,14 @@
         <source>Applications appear as soon as a node can be reached.</source>
         <translation>Applications appear as soon as a node can be reached.</translation>
     </message>
+    <message>
+        <source>Only Failing</source>
+        <translation>Only Failing</translation>
+    </message>
+    <message>
+        <source>No application is known to be failing</source>
+        <translation>No application is known to be failing</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ApplicationModel</name>
@@ -530,6 +555,18 @@
         <source>Updated</source>
         <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Updated</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instances</translation>
+    </message>
+    <message>
+        <source>How many instances serve with the application.</source>
+        <translation>How many instances serve with the application.</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
     </message>
 </context>
 <context>
@@ -670,18 +707,6 @@
         <translation>The whole resource</translation>
     </message>
     <message>
-        <source>Encoding of the file</source>
-        <translation>Encoding of the file</translation>
-    </message>
-    <message>
-        <source>Line break at the end</source>
-        <translation>Line break at the end</translation>
-    </message>
-    <message>
-        <source>Line breaks</source>
-        <translation>Line breaks</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>File</translation>
     </message>
@@ -758,15 +783,6 @@
         <translation>Versions of secrets</translation>
     </message>
     <message>
-        <source>Version of the secret %1</source>
-        <extracomment>%1: name of a secret.</extracomment>
-        <translation>Version of the secret %1</translation>
-    </message>
-    <message>
-        <source>Encoding of the secret %1</source>
-        <translation>Encoding of the secret %1</translation>
-    </message>
-    <message>
         <source>%1 (not in the configuration)</source>
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (not in the configuration)</translation>
@@ -774,11 +790,6 @@
     <message>
         <source>Spelling of the patches</source>
         <translation>Spelling of the patches</translation>
-    </message>
-    <message>
-        <source>Spelling of the patch for %1</source>
-        <extracomment>%1: name of a host or a label.</extracomment>
-        <translation>Spelling of the patch for %1</translation>
     </message>
 </context>
 <context>
@@ -913,10 +924,6 @@
         <translation>&amp;Undo…</translation>
     </message>
     <message>
-        <source>Undoes the selected changes. Shows the differences before anything is sent.</source>
-        <translation>Undoes the selected changes. Shows the differences before anything is sent.</translation>
-    </message>
-    <message>
         <source>E&amp;xport…</source>
         <translation>E&amp;xport…</translation>
     </message>
@@ -961,6 +968,26 @@
     <message>
         <source>Lists what was different at an earlier time, and lets you restore it</source>
         <translation>Lists what was different at an earlier time, and lets you restore it</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) selected</source>
+        <translation>
+            <numerusform>%Ln change selected</numerusform>
+            <numerusform>%Ln changes selected</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A change on another node has overwritten this one.</source>
+        <translation>A change on another node has overwritten this one.</translation>
+    </message>
+    <message>
+        <source>Apply &amp;Again…</source>
+        <extracomment>Button: repeats a change that another one has overwritten.</extracomment>
+        <translation>Apply &amp;Again…</translation>
+    </message>
+    <message>
+        <source>Undoes the selected changes, and keeps the later ones. Shows the differences before anything is sent.</source>
+        <translation>Undoes the selected changes, and keeps the later ones. Shows the differences before anything is sent.</translation>
     </message>
 </context>
 <context>
@@ -1053,6 +1080,20 @@
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Offline. This was the state %1 ago.</translation>
+    </message>
+    <message>
+        <source>Suspicion: %1</source>
+        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
+        <translation>Suspicion: %1</translation>
+    </message>
+    <message>
+        <source>Compared: %1</source>
+        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
+        <translation>Compared: %1</translation>
+    </message>
+    <message>
+        <source>Clock offset: %1</source>
+        <translation>Clock offset: %1</translation>
     </message>
 </context>
 <context>
@@ -1724,6 +1765,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::CopyLinkAction</name>
+    <message>
+        <source>The link was copied: %1</source>
+        <translation>The link was copied: %1</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <extracomment>Copies the address of what the console shows, for a web browser.</extracomment>
+        <translation>Copy Link</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::CopyPlan</name>
     <message>
         <source>Tick the keys that you want to copy. All others stay as they are.</source>
@@ -2087,10 +2140,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln unchanged lines</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Other fields of the document</source>
-        <translation>Other fields of the document</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -2189,19 +2238,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Now</translation>
     </message>
     <message>
-        <source>Your last edit for “%1” in %2 was not kept</source>
-        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
-        <translation>Your last edit for “%1” in %2 was not kept</translation>
-    </message>
-    <message>
-        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
-        <translation>It could not become a patch. Check the draft for what you typed before the error.</translation>
-    </message>
-    <message>
-        <source>Copy the text</source>
-        <translation>Copy the text</translation>
-    </message>
-    <message>
         <source>It is not known whether %1 was saved</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>It is not known whether %1 was saved</translation>
@@ -2263,10 +2299,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>This resource was deleted elsewhere</translation>
     </message>
     <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>What you see here is all that is left of it.</translation>
-    </message>
-    <message>
         <source>Create again…</source>
         <translation>Create again…</translation>
     </message>
@@ -2298,6 +2330,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Retry</source>
         <translation>Retry</translation>
+    </message>
+    <message>
+        <source>You can create it again with the text that you see here.</source>
+        <translation>You can create it again with the text that you see here.</translation>
     </message>
 </context>
 <context>
@@ -2404,6 +2440,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
         <translation>This is a context file. Choose “Import a Context File” in the File menu.</translation>
     </message>
+    <message>
+        <source>This is a folder. Store it with “nesoi put /app/NAME/config FOLDER”. You can then edit its files here.</source>
+        <translation>This is a folder. Store it with “nesoi put /app/NAME/config FOLDER”. You can then edit its files here.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::FindBar</name>
@@ -2482,6 +2522,90 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::FolderEditor</name>
+    <message>
+        <source>Files</source>
+        <translation>Files</translation>
+    </message>
+    <message>
+        <source>Add File…</source>
+        <translation>Add File…</translation>
+    </message>
+    <message>
+        <source>Rename File…</source>
+        <translation>Rename File…</translation>
+    </message>
+    <message>
+        <source>Remove File</source>
+        <translation>Remove File</translation>
+    </message>
+    <message>
+        <source>%1 •</source>
+        <translation>%1 •</translation>
+    </message>
+    <message>
+        <source>%1, edited</source>
+        <translation>%1, edited</translation>
+    </message>
+    <message>
+        <source>New File</source>
+        <translation>New File</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>Rename %1</translation>
+    </message>
+    <message>
+        <source>The path in the folder, such as sites/shop.conf</source>
+        <translation>The path in the folder, such as sites/shop.conf</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>“%1” already exists. Choose another name.</source>
+        <translation>“%1” already exists. Choose another name.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HandOverDialog</name>
+    <message>
+        <source>Hand over the vote of %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Hand over the vote of %1?</translation>
+    </message>
+    <message>
+        <source>New voter</source>
+        <translation>New voter</translation>
+    </message>
+    <message>
+        <source>The other voters keep their votes. Checking that they are running takes a few seconds.</source>
+        <translation>The other voters keep their votes. Checking that they are running takes a few seconds.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote</source>
+        <translation>&amp;Hand Over Vote</translation>
+    </message>
+    <message>
+        <source>All running nodes have a vote already. Add a node first.</source>
+        <translation>All running nodes have a vote already. Add a node first.</translation>
+    </message>
+    <message>
+        <source>The voters have changed meanwhile. Close this dialog, and check them.</source>
+        <translation>The voters have changed meanwhile. Close this dialog, and check them.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because %1 is silent. Check that it is running.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Nothing was changed, because %1 is silent. Check that it is running.</translation>
+    </message>
+    <message>
+        <source>The handover has begun. It is complete once no outgoing voter is listed.</source>
+        <translation>The handover has begun. It is complete once no outgoing voter is listed.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -2527,6 +2651,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</translation>
+    </message>
+    <message>
+        <source>End each message with a link to the web page</source>
+        <extracomment>Check box of a web-hook for a chat.</extracomment>
+        <translation>End each message with a link to the web page</translation>
+    </message>
+    <message>
+        <source>The nodes need the option --public-url for this.</source>
+        <translation>The nodes need the option --public-url for this.</translation>
     </message>
 </context>
 <context>
@@ -3206,17 +3339,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>none</translation>
     </message>
     <message>
-        <source>Refused the stored version. %1</source>
-        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
-        <translation>Refused the stored version. %1</translation>
-    </message>
-    <message>
         <source>Its file is current, but its program was not restarted or signalled.</source>
         <translation>Its file is current, but its program was not restarted or signalled.</translation>
     </message>
     <message>
         <source>Its token may not read the application.</source>
         <translation>Its token may not read the application.</translation>
+    </message>
+    <message>
+        <source>It is still reading the application.</source>
+        <extracomment>These say why an instance has no configuration.</extracomment>
+        <translation>It is still reading the application.</translation>
+    </message>
+    <message>
+        <source>The application does not exist.</source>
+        <translation>The application does not exist.</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret.</source>
+        <translation>It cannot get a secret.</translation>
     </message>
 </context>
 <context>
@@ -3283,16 +3424,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Restore Working Version…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
-        <translation>Difference</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
-        <translation>Timeline</translation>
-    </message>
-    <message>
         <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
         <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
         <translation>Taking turns: %L1 done, %L2 trying, %L3 waiting</translation>
@@ -3305,6 +3436,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No instance is registered. Start one with: %1</source>
         <extracomment>%1: a command.</extracomment>
         <translation>No instance is registered. Start one with: %1</translation>
+    </message>
+    <message>
+        <source>Hurry…</source>
+        <extracomment>Button: gives a change to all instances at once, instead of one after the other.</extracomment>
+        <translation>Hurry…</translation>
+    </message>
+    <message>
+        <source>See the Overview for more.</source>
+        <extracomment>After the worst problem of an application. “Overview” is a page.</extracomment>
+        <translation>See the Overview for more.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln site(s) without a live instance: %1.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>
+            <numerusform>%Ln site has no live instance: %1.</numerusform>
+            <numerusform>%Ln sites have no live instance: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hide Difference</source>
+        <extracomment>Button: shows or hides how two versions of a configuration differ.</extracomment>
+        <translation>Hide Difference</translation>
+    </message>
+    <message>
+        <source>Show Difference</source>
+        <translation>Show Difference</translation>
+    </message>
+    <message>
+        <source>This version has failed on its canaries. If it is bad, the whole service will fail.</source>
+        <translation>This version has failed on its canaries. If it is bad, the whole service will fail.</translation>
     </message>
 </context>
 <context>
@@ -3506,46 +3668,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 needs a token</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 needs a token</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MemberCard</name>
-    <message>
-        <source>Id</source>
-        <extracomment>Of a member: 16 hexadecimal digits</extracomment>
-        <translation>Id</translation>
-    </message>
-    <message>
-        <source>Clock offset</source>
-        <translation>Clock offset</translation>
-    </message>
-    <message>
-        <source>Generation</source>
-        <extracomment>Of a member: number of its starts</extracomment>
-        <translation>Generation</translation>
-    </message>
-    <message>
-        <source>Gossip heartbeat</source>
-        <translation>Gossip heartbeat</translation>
-    </message>
-    <message>
-        <source>Priority</source>
-        <extracomment>Of a member: used for the election of a leader</extracomment>
-        <translation>Priority</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>Release</translation>
-    </message>
-    <message>
-        <source>Compared</source>
-        <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
-        <translation>Compared</translation>
-    </message>
-    <message>
-        <source>Suspicion</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Suspicion</translation>
     </message>
 </context>
 <context>
@@ -3788,6 +3910,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1 to %3 are numbers of nodes.</extracomment>
         <translation>Live voters: %L1 of %L2. A majority needs %L3.</translation>
     </message>
+    <message>
+        <source>in a minority</source>
+        <extracomment>State of a member of the cluster: it reaches no majority of the members</extracomment>
+        <translation>in a minority</translation>
+    </message>
+    <message>
+        <source>running, but cut off</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but reaches no majority of the members</extracomment>
+        <translation>running, but cut off</translation>
+    </message>
+    <message>
+        <source>running, but out of reach</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but not to the connected node</extracomment>
+        <translation>running, but out of reach</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3818,19 +3955,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Remove from Cluster…</translation>
     </message>
     <message>
-        <source>Table</source>
-        <extracomment>Title of a tab with a table of the nodes.</extracomment>
-        <translation>Table</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Title of a tab with a map of the nodes.</extracomment>
-        <translation>Map</translation>
-    </message>
-    <message>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>Co&amp;mpare With This Node</translation>
+    </message>
+    <message>
+        <source>Only an administrator with a writable connection can hand over the vote.</source>
+        <translation>Only an administrator with a writable connection can hand over the vote.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote…</source>
+        <translation>&amp;Hand Over Vote…</translation>
     </message>
 </context>
 <context>
@@ -4113,13 +4248,98 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>It is not known whether the warning was acknowledged</source>
         <translation>It is not known whether the warning was acknowledged</translation>
     </message>
+    <message>
+        <source>no site</source>
+        <translation>no site</translation>
+    </message>
+    <message>
+        <source>others</source>
+        <extracomment>Stands for the remaining sites of an application.</extracomment>
+        <translation>others</translation>
+    </message>
+    <message numerus="yes">
+        <source>%L1 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>%L1 of %Ln instance healthy</numerusform>
+            <numerusform>%L1 of %Ln instances healthy</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>The command was copied.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Copy the Command</translation>
+    </message>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Store a configuration</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Drop a configuration file on this window, or choose one.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Choose a File…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Register a service</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Add its first host here, or let your program register itself.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>New Service…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Import existing data</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Bring in an export of another Nesoi cluster.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Import…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodes</translation>
+    </message>
+    <message>
+        <source>Running applications</source>
+        <translation>Running applications</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Health and running version unknown</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</translation>
+    </message>
+    <message>
+        <source>No application has instances. They appear here when you start them with “nesoi run --srv”.</source>
+        <translation>No application has instances. They appear here when you start them with “nesoi run --srv”.</translation>
+    </message>
+    <message>
+        <source>No instance is in service</source>
+        <translation>No instance is in service</translation>
+    </message>
+    <message>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, as far as known</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
-    <message>
-        <source>Overridden for %1</source>
-        <translation>Overridden for %1</translation>
-    </message>
     <message>
         <source>All instances</source>
         <translation>All instances</translation>
@@ -4603,6 +4823,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
         <translation>The policy “%1” forbids untested changes. Start an instance that can try the change.</translation>
     </message>
+    <message>
+        <source>A restart budget applies, so the instances will take turns. To give them the change at once, tick “Emergency”.</source>
+        <translation>A restart budget applies, so the instances will take turns. To give them the change at once, tick “Emergency”.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanRun</name>
@@ -4884,6 +5108,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>This returns to the last version that worked, and undoes all later changes.</source>
         <translation>This returns to the last version that worked, and undoes all later changes.</translation>
+    </message>
+    <message>
+        <source>This change does not fit the stored version. Edit that version instead.</source>
+        <translation>This change does not fit the stored version. Edit that version instead.</translation>
+    </message>
+    <message>
+        <source>A later change has also changed %1. Undo that change first.</source>
+        <translation>A later change has also changed %1. Undo that change first.</translation>
+    </message>
+    <message>
+        <source>Apply the change of %1 again</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Apply the change of %1 again</translation>
+    </message>
+    <message>
+        <source>Another change has also changed %1. Use “Merge…” on the page “Changes”.</source>
+        <translation>Another change has also changed %1. Use “Merge…” on the page “Changes”.</translation>
     </message>
 </context>
 <context>
@@ -5483,6 +5724,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compare With Another Application…</source>
         <translation>Compare With Another Application…</translation>
     </message>
+    <message>
+        <source>An export leaves out the web-hooks for a prefix. Only a backup keeps them.</source>
+        <translation>An export leaves out the web-hooks for a prefix. Only a backup keeps them.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceCommands</name>
@@ -5976,6 +6221,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The proposal ends, and its author sees your reason.</source>
         <translation>The proposal ends, and its author sees your reason.</translation>
     </message>
+    <message>
+        <source>Hurry the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Hurry the change of %1</translation>
+    </message>
+    <message>
+        <source>Give It to All Now</source>
+        <translation>Give It to All Now</translation>
+    </message>
+    <message>
+        <source>All instances get the stored version at once, so the service may be interrupted. This is an emergency write.</source>
+        <translation>All instances get the stored version at once, so the service may be interrupted. This is an emergency write.</translation>
+    </message>
+    <message>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>This resource has been changed in the meantime.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutStepBars</name>
@@ -6105,10 +6367,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>Started by %1, %2.</translation>
-    </message>
-    <message>
-        <source>Reason: %1</source>
-        <translation>Reason: %1</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -6248,6 +6506,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because the policy does not name its service: %1</source>
         <translation>Skipped because the policy does not name its service: %1</translation>
     </message>
+    <message>
+        <source>Reason for the change: %1</source>
+        <translation>Reason for the change: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
@@ -6282,6 +6544,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Stored (%1)</source>
         <translation>Stored (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SaveWatch</name>
+    <message>
+        <source>Your change of %1 was saved only on a node that is cut off or down</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Your change of %1 was saved only on a node that is cut off or down</translation>
+    </message>
+    <message>
+        <source>Your change of %1 was overwritten by a write that had not seen it</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Your change of %1 was overwritten by a write that had not seen it</translation>
+    </message>
+    <message>
+        <source>The console has kept your edit.</source>
+        <translation>The console has kept your edit.</translation>
+    </message>
+    <message>
+        <source>Apply Again…</source>
+        <extracomment>Button: reviews a change again that has not reached the cluster.</extracomment>
+        <translation>Apply Again…</translation>
     </message>
 </context>
 <context>
@@ -7461,11 +7745,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>%1 of %2 healthy</translation>
     </message>
     <message>
-        <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
-        <translation>Just before, %1 was changed.</translation>
-    </message>
-    <message>
         <source>Review that change, and undo it if it is the cause.</source>
         <translation>Review that change, and undo it if it is the cause.</translation>
     </message>
@@ -7868,6 +8147,49 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Restore that version from the history, or acknowledge this entry.</source>
         <translation>Restore that version from the history, or acknowledge this entry.</translation>
     </message>
+    <message>
+        <source>Start it, or hand its vote over to another node.</source>
+        <translation>Start it, or hand its vote over to another node.</translation>
+    </message>
+    <message>
+        <source>The node is running, but cut off.</source>
+        <translation>The node is running, but cut off.</translation>
+    </message>
+    <message>
+        <source>The node is running and sees a majority, but the connected node cannot reach it.</source>
+        <translation>The node is running and sees a majority, but the connected node cannot reach it.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between the nodes.</source>
+        <translation>Check the network and the firewalls between the nodes.</translation>
+    </message>
+    <message>
+        <source>Site %1 has no live instance.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>Site %1 has no live instance.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>These sites have no live instance: %1.</translation>
+    </message>
+    <message>
+        <source>Check the machines there, and their connection to the nodes.</source>
+        <translation>Check the machines there, and their connection to the nodes.</translation>
+    </message>
+    <message>
+        <source>site lost</source>
+        <extracomment>State of a service that has no live instance in a site, such as a data centre.</extracomment>
+        <translation>site lost</translation>
+    </message>
+    <message>
+        <source>A change of %1 may be the cause.</source>
+        <extracomment>%1: path of an application. %2: a text such as &quot;just now&quot; or &quot;3 min ago&quot;.</extracomment>
+        <translation>A change of %1 may be the cause.</translation>
+    </message>
+    <message>
+        <source>%1 was changed %2.</source>
+        <translation>%1 was changed %2.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>
@@ -7906,11 +8228,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
-        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
-        <translation>Enter /app/NAME for an application, or /srv/NAME for a service.</translation>
-    </message>
-    <message>
         <source>There is no application %1 yet: the web-hook waits for it.</source>
         <translation>There is no application %1 yet: the web-hook waits for it.</translation>
     </message>
@@ -7922,6 +8239,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Watches</source>
         <extracomment>Label of a field: the application or service that a web-hook watches.</extracomment>
         <translation>&amp;Watches</translation>
+    </message>
+    <message>
+        <source>A web-hook for a prefix needs release 0.6.0 on all nodes. Upgrade them, or enter one application.</source>
+        <translation>A web-hook for a prefix needs release 0.6.0 on all nodes. Upgrade them, or enter one application.</translation>
+    </message>
+    <message>
+        <source>Enter /app/NAME for an application, /app/PREFIX* for several, or /srv/NAME for a service.</source>
+        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME and PREFIX may be translated.</extracomment>
+        <translation>Enter /app/NAME for an application, /app/PREFIX* for several, or /srv/NAME for a service.</translation>
     </message>
 </context>
 <context>
@@ -7947,6 +8273,21 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TileList</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <extracomment>The last tile stands for the nodes or applications that have no tile of their own.</extracomment>
+        <translation>
+            <numerusform>and %Ln more</numerusform>
+            <numerusform>and %Ln more</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>Show All</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TimePlot</name>
     <message>
         <source>Nothing measured yet</source>
@@ -7967,6 +8308,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restore…</source>
         <translation>Restore…</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <extracomment>Title of a tab: the changes and rollouts of an application.</extracomment>
+        <translation>History</translation>
     </message>
 </context>
 <context>
@@ -8406,9 +8752,94 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>taken out of service</translation>
     </message>
     <message>
-        <source>Proposed by %1</source>
-        <extracomment>%1: name of a user.</extracomment>
-        <translation>Proposed by %1</translation>
+        <source>after %1</source>
+        <extracomment>When a proposal was rejected. Only the time of the proposal is known, which is %1.</extracomment>
+        <translation>after %1</translation>
+    </message>
+    <message>
+        <source>Proposed by %1 on %2</source>
+        <extracomment>%1: name of a user. %2: a date and a time.</extracomment>
+        <translation>Proposed by %1 on %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionPair</name>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>A fact about a file or a secret, such as &quot;Line breaks: CRLF&quot;.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>The file is empty.</translation>
+    </message>
+    <message>
+        <source>%1 (added)</source>
+        <extracomment>%1: path of a file in a folder.</extracomment>
+        <translation>%1 (added)</translation>
+    </message>
+    <message>
+        <source>%1 (changed)</source>
+        <translation>%1 (changed)</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1 (removed)</translation>
+    </message>
+    <message>
+        <source>Patch for %1: %2</source>
+        <extracomment>%1: name of a host or a label. %2: such as &quot;site.conf (changed)&quot;.</extracomment>
+        <translation>Patch for %1: %2</translation>
+    </message>
+    <message>
+        <source>The patch removes this file.</source>
+        <translation>The patch removes this file.</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Spelling of the patch for %1</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret. A filter, such as &quot;url&quot;, escapes its value.</extracomment>
+        <translation>Version of the secret %1</translation>
+    </message>
+    <message>
+        <source>Filter for the secret %1</source>
+        <translation>Filter for the secret %1</translation>
+    </message>
+    <message>
+        <source>Values that differ from the file</source>
+        <translation>Values that differ from the file</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Encoding of the file</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Line break at the end</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Line breaks</translation>
+    </message>
+    <message>
+        <source>Format of the file</source>
+        <translation>Format of the file</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>yes</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>no</translation>
+    </message>
+    <message>
+        <source>Other fields of the document</source>
+        <translation>Other fields of the document</translation>
     </message>
 </context>
 <context>
@@ -8574,10 +9005,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::WriteNotice</name>
     <message>
-        <source>The node that has stored the change is cut off from the majority.</source>
-        <translation>The node that has stored the change is cut off from the majority.</translation>
-    </message>
-    <message>
         <source>The node has accepted the change alone, without the leader.</source>
         <translation>The node has accepted the change alone, without the leader.</translation>
     </message>
@@ -8588,6 +9015,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The node has accepted the change</source>
         <translation>The node has accepted the change</translation>
+    </message>
+    <message>
+        <source>Saved only on a node that is cut off</source>
+        <translation>Saved only on a node that is cut off</translation>
     </message>
 </context>
 </TS>

@@ -393,6 +393,23 @@
         <source>&amp;Copy and Close</source>
         <translation>&amp;Copiar y cerrar</translation>
     </message>
+    <message>
+        <source>The file was not saved: %1. Try again, or copy the token.</source>
+        <extracomment>%1: the reason.</extracomment>
+        <translation>El archivo no se guardó: %1. Inténtelo de nuevo o copie el token.</translation>
+    </message>
+    <message>
+        <source>Only you can read the saved file. Use it with this command:</source>
+        <translation>Solo usted puede leer el archivo guardado. Úselo con este comando:</translation>
+    </message>
+    <message>
+        <source>The file has no CA, so clients must already trust the nodes.</source>
+        <translation>El archivo no tiene CA, así que los clientes ya deben confiar en los nodos.</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Context File…</source>
+        <translation>&amp;Guardar como archivo de contexto…</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -518,6 +535,14 @@
         <source>Applications appear as soon as a node can be reached.</source>
         <translation>Las aplicaciones se muestran en cuanto responde un nodo.</translation>
     </message>
+    <message>
+        <source>Only Failing</source>
+        <translation>Solo las que fallan</translation>
+    </message>
+    <message>
+        <source>No application is known to be failing</source>
+        <translation>No se conoce ninguna aplicación que falle</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ApplicationModel</name>
@@ -530,6 +555,18 @@
         <source>Updated</source>
         <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Actualización</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instancias</translation>
+    </message>
+    <message>
+        <source>How many instances serve with the application.</source>
+        <translation>Cuántas instancias están en servicio con la aplicación.</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Formato</translation>
     </message>
 </context>
 <context>
@@ -600,11 +637,11 @@
     <message>
         <source>Dismiss (Esc)</source>
         <extracomment>Tool tip of the button that closes a message.</extracomment>
-        <translation>Descartar (Esc)</translation>
+        <translation>Ocultar (Esc)</translation>
     </message>
     <message>
         <source>Dismiss</source>
-        <translation>Descartar</translation>
+        <translation>Ocultar</translation>
     </message>
     <message numerus="yes">
         <source>%Ln more message(s)</source>
@@ -668,18 +705,6 @@
     <message>
         <source>The whole resource</source>
         <translation>Todo el recurso</translation>
-    </message>
-    <message>
-        <source>Encoding of the file</source>
-        <translation>Codificación del archivo</translation>
-    </message>
-    <message>
-        <source>Line break at the end</source>
-        <translation>Salto de línea final</translation>
-    </message>
-    <message>
-        <source>Line breaks</source>
-        <translation>Saltos de línea</translation>
     </message>
     <message>
         <source>File</source>
@@ -758,15 +783,6 @@
         <translation>Versiones de los secretos</translation>
     </message>
     <message>
-        <source>Version of the secret %1</source>
-        <extracomment>%1: name of a secret.</extracomment>
-        <translation>Versión del secreto %1</translation>
-    </message>
-    <message>
-        <source>Encoding of the secret %1</source>
-        <translation>Codificación del secreto %1</translation>
-    </message>
-    <message>
         <source>%1 (not in the configuration)</source>
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (fuera de la configuración)</translation>
@@ -774,11 +790,6 @@
     <message>
         <source>Spelling of the patches</source>
         <translation>Escritura de los parches</translation>
-    </message>
-    <message>
-        <source>Spelling of the patch for %1</source>
-        <extracomment>%1: name of a host or a label.</extracomment>
-        <translation>Escritura del parche para %1</translation>
     </message>
 </context>
 <context>
@@ -913,10 +924,6 @@
         <translation>&amp;Deshacer…</translation>
     </message>
     <message>
-        <source>Undoes the selected changes. Shows the differences before anything is sent.</source>
-        <translation>Deshace los cambios seleccionados. Muestra las diferencias antes de enviar nada.</translation>
-    </message>
-    <message>
         <source>E&amp;xport…</source>
         <translation>E&amp;xportar…</translation>
     </message>
@@ -961,6 +968,26 @@
     <message>
         <source>Lists what was different at an earlier time, and lets you restore it</source>
         <translation>Muestra qué era distinto en un momento anterior y permite restaurarlo</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) selected</source>
+        <translation>
+            <numerusform>%Ln cambio seleccionado</numerusform>
+            <numerusform>%Ln cambios seleccionados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A change on another node has overwritten this one.</source>
+        <translation>Un cambio en otro nodo ha sobrescrito este.</translation>
+    </message>
+    <message>
+        <source>Apply &amp;Again…</source>
+        <extracomment>Button: repeats a change that another one has overwritten.</extracomment>
+        <translation>&amp;Aplicar de nuevo…</translation>
+    </message>
+    <message>
+        <source>Undoes the selected changes, and keeps the later ones. Shows the differences before anything is sent.</source>
+        <translation>Deshace los cambios seleccionados y conserva los posteriores. Muestra las diferencias antes de enviar nada.</translation>
     </message>
 </context>
 <context>
@@ -1053,6 +1080,20 @@
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Sin conexión. Así estaba hace %1.</translation>
+    </message>
+    <message>
+        <source>Suspicion: %1</source>
+        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
+        <translation>Sospecha: %1</translation>
+    </message>
+    <message>
+        <source>Compared: %1</source>
+        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
+        <translation>Comparado: %1</translation>
+    </message>
+    <message>
+        <source>Clock offset: %1</source>
+        <translation>Desvío del reloj: %1</translation>
     </message>
 </context>
 <context>
@@ -1724,6 +1765,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::CopyLinkAction</name>
+    <message>
+        <source>The link was copied: %1</source>
+        <translation>Se copió el enlace: %1</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <extracomment>Copies the address of what the console shows, for a web browser.</extracomment>
+        <translation>Copiar el enlace</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::CopyPlan</name>
     <message>
         <source>Tick the keys that you want to copy. All others stay as they are.</source>
@@ -2087,10 +2140,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln líneas sin cambios</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Other fields of the document</source>
-        <translation>Otros campos del documento</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -2189,19 +2238,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ahora</translation>
     </message>
     <message>
-        <source>Your last edit for “%1” in %2 was not kept</source>
-        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
-        <translation>No se conservó su última edición para «%1» en %2</translation>
-    </message>
-    <message>
-        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
-        <translation>No se pudo convertir en un parche. Compruebe en el borrador lo que escribió antes del error.</translation>
-    </message>
-    <message>
-        <source>Copy the text</source>
-        <translation>Copiar el texto</translation>
-    </message>
-    <message>
         <source>It is not known whether %1 was saved</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>No se sabe si se guardó %1</translation>
@@ -2263,10 +2299,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Este recurso se eliminó en otro lugar</translation>
     </message>
     <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>Lo que ve aquí es todo lo que queda.</translation>
-    </message>
-    <message>
         <source>Create again…</source>
         <translation>Volver a crear…</translation>
     </message>
@@ -2298,6 +2330,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Retry</source>
         <translation>Reintentar</translation>
+    </message>
+    <message>
+        <source>You can create it again with the text that you see here.</source>
+        <translation>Puede volver a crearlo con el texto que ve aquí.</translation>
     </message>
 </context>
 <context>
@@ -2404,6 +2440,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
         <translation>Es un archivo de contexto. Elija «Importar un archivo de contexto» en el menú Archivo.</translation>
     </message>
+    <message>
+        <source>This is a folder. Store it with “nesoi put /app/NAME/config FOLDER”. You can then edit its files here.</source>
+        <translation>Esto es una carpeta. Guárdela con «nesoi put /app/NOMBRE/config CARPETA». Después podrá editar sus archivos aquí.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::FindBar</name>
@@ -2482,6 +2522,90 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::FolderEditor</name>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+    <message>
+        <source>Add File…</source>
+        <translation>Añadir archivo…</translation>
+    </message>
+    <message>
+        <source>Rename File…</source>
+        <translation>Renombrar archivo…</translation>
+    </message>
+    <message>
+        <source>Remove File</source>
+        <translation>Quitar archivo</translation>
+    </message>
+    <message>
+        <source>%1 •</source>
+        <translation>%1 •</translation>
+    </message>
+    <message>
+        <source>%1, edited</source>
+        <translation>%1, editado</translation>
+    </message>
+    <message>
+        <source>New File</source>
+        <translation>Nuevo archivo</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>Renombrar %1</translation>
+    </message>
+    <message>
+        <source>The path in the folder, such as sites/shop.conf</source>
+        <translation>La ruta en la carpeta, por ejemplo sites/shop.conf</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation>Aceptar</translation>
+    </message>
+    <message>
+        <source>“%1” already exists. Choose another name.</source>
+        <translation>«%1» ya existe. Elija otro nombre.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HandOverDialog</name>
+    <message>
+        <source>Hand over the vote of %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>¿Transferir el voto de %1?</translation>
+    </message>
+    <message>
+        <source>New voter</source>
+        <translation>Nuevo votante</translation>
+    </message>
+    <message>
+        <source>The other voters keep their votes. Checking that they are running takes a few seconds.</source>
+        <translation>Los demás votantes conservan su voto. Comprobar que están en marcha lleva unos segundos.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote</source>
+        <translation>&amp;Transferir el voto</translation>
+    </message>
+    <message>
+        <source>All running nodes have a vote already. Add a node first.</source>
+        <translation>Todos los nodos en marcha ya tienen voto. Añada primero un nodo.</translation>
+    </message>
+    <message>
+        <source>The voters have changed meanwhile. Close this dialog, and check them.</source>
+        <translation>Los votantes han cambiado entretanto. Cierre este diálogo y compruébelos.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because %1 is silent. Check that it is running.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>No se cambió nada porque %1 no da señales. Compruebe que está en marcha.</translation>
+    </message>
+    <message>
+        <source>The handover has begun. It is complete once no outgoing voter is listed.</source>
+        <translation>La transferencia ha comenzado. Habrá terminado cuando no figure ningún votante saliente.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -2527,6 +2651,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>Un chat recibe mensajes para personas. Su dirección es un secreto, así que solo se vuelve a mostrar su comienzo.</translation>
+    </message>
+    <message>
+        <source>End each message with a link to the web page</source>
+        <extracomment>Check box of a web-hook for a chat.</extracomment>
+        <translation>Terminar cada mensaje con un enlace a la página web</translation>
+    </message>
+    <message>
+        <source>The nodes need the option --public-url for this.</source>
+        <translation>Para ello, los nodos necesitan la opción --public-url.</translation>
     </message>
 </context>
 <context>
@@ -3206,17 +3339,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ninguna</translation>
     </message>
     <message>
-        <source>Refused the stored version. %1</source>
-        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
-        <translation>Rechazó la versión guardada. %1</translation>
-    </message>
-    <message>
         <source>Its file is current, but its program was not restarted or signalled.</source>
         <translation>Su archivo está al día, pero su programa no se reinició ni recibió una señal.</translation>
     </message>
     <message>
         <source>Its token may not read the application.</source>
         <translation>El token de la instancia no tiene permiso para leer la aplicación.</translation>
+    </message>
+    <message>
+        <source>It is still reading the application.</source>
+        <extracomment>These say why an instance has no configuration.</extracomment>
+        <translation>La instancia todavía está leyendo la aplicación.</translation>
+    </message>
+    <message>
+        <source>The application does not exist.</source>
+        <translation>La aplicación no existe.</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret.</source>
+        <translation>La instancia no puede obtener un secreto.</translation>
     </message>
 </context>
 <context>
@@ -3283,16 +3424,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Restaurar versión operativa…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
-        <translation>Diferencia</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
-        <translation>Cronología</translation>
-    </message>
-    <message>
         <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
         <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
         <translation>Por turnos: %L1 con el cambio, %L2 en prueba, %L3 en espera</translation>
@@ -3305,6 +3436,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No instance is registered. Start one with: %1</source>
         <extracomment>%1: a command.</extracomment>
         <translation>No hay instancias registradas. Inicie una con: %1</translation>
+    </message>
+    <message>
+        <source>Hurry…</source>
+        <extracomment>Button: gives a change to all instances at once, instead of one after the other.</extracomment>
+        <translation>Acelerar…</translation>
+    </message>
+    <message>
+        <source>See the Overview for more.</source>
+        <extracomment>After the worst problem of an application. “Overview” is a page.</extracomment>
+        <translation>Hay más información en Resumen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln site(s) without a live instance: %1.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>
+            <numerusform>%Ln sitio no tiene ninguna instancia activa: %1.</numerusform>
+            <numerusform>%Ln sitios no tienen ninguna instancia activa: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hide Difference</source>
+        <extracomment>Button: shows or hides how two versions of a configuration differ.</extracomment>
+        <translation>Ocultar diferencia</translation>
+    </message>
+    <message>
+        <source>Show Difference</source>
+        <translation>Mostrar diferencia</translation>
+    </message>
+    <message>
+        <source>This version has failed on its canaries. If it is bad, the whole service will fail.</source>
+        <translation>Esta versión ha fallado en sus instancias canary. Si es defectuosa, fallará todo el servicio.</translation>
     </message>
 </context>
 <context>
@@ -3506,46 +3668,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 needs a token</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 necesita un token</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MemberCard</name>
-    <message>
-        <source>Id</source>
-        <extracomment>Of a member: 16 hexadecimal digits</extracomment>
-        <translation>Id</translation>
-    </message>
-    <message>
-        <source>Clock offset</source>
-        <translation>Desvío del reloj</translation>
-    </message>
-    <message>
-        <source>Generation</source>
-        <extracomment>Of a member: number of its starts</extracomment>
-        <translation>Generación</translation>
-    </message>
-    <message>
-        <source>Gossip heartbeat</source>
-        <translation>Latido de gossip</translation>
-    </message>
-    <message>
-        <source>Priority</source>
-        <extracomment>Of a member: used for the election of a leader</extracomment>
-        <translation>Prioridad</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>Versión</translation>
-    </message>
-    <message>
-        <source>Compared</source>
-        <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
-        <translation>Comparado</translation>
-    </message>
-    <message>
-        <source>Suspicion</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Sospecha</translation>
     </message>
 </context>
 <context>
@@ -3788,6 +3910,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1 to %3 are numbers of nodes.</extracomment>
         <translation>Votantes activos: %L1 de %L2. La mayoría requiere %L3.</translation>
     </message>
+    <message>
+        <source>in a minority</source>
+        <extracomment>State of a member of the cluster: it reaches no majority of the members</extracomment>
+        <translation>en minoría</translation>
+    </message>
+    <message>
+        <source>running, but cut off</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but reaches no majority of the members</extracomment>
+        <translation>en marcha, pero aislado</translation>
+    </message>
+    <message>
+        <source>running, but out of reach</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but not to the connected node</extracomment>
+        <translation>en marcha, pero inalcanzable</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3818,19 +3955,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Quitar del clúster…</translation>
     </message>
     <message>
-        <source>Table</source>
-        <extracomment>Title of a tab with a table of the nodes.</extracomment>
-        <translation>Tabla</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Title of a tab with a map of the nodes.</extracomment>
-        <translation>Mapa</translation>
-    </message>
-    <message>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>Co&amp;mparar con este nodo</translation>
+    </message>
+    <message>
+        <source>Only an administrator with a writable connection can hand over the vote.</source>
+        <translation>Solo un administrador con una conexión de escritura puede transferir el voto.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote…</source>
+        <translation>&amp;Transferir el voto…</translation>
     </message>
 </context>
 <context>
@@ -4113,13 +4248,98 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>It is not known whether the warning was acknowledged</source>
         <translation>No se sabe si se confirmó la advertencia</translation>
     </message>
+    <message>
+        <source>no site</source>
+        <translation>sin sitio</translation>
+    </message>
+    <message>
+        <source>others</source>
+        <extracomment>Stands for the remaining sites of an application.</extracomment>
+        <translation>otros</translation>
+    </message>
+    <message numerus="yes">
+        <source>%L1 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>%L1 de %Ln instancia sana</numerusform>
+            <numerusform>%L1 de %Ln instancias sanas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>Se copió el comando.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Copiar el comando</translation>
+    </message>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Guardar una configuración</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Suelte un archivo de configuración en esta ventana o elija uno.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Elegir un archivo…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Registrar un servicio</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Añada aquí su primer host o deje que su programa se registre por sí mismo.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>Nuevo servicio…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Importar datos existentes</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Incorpore una exportación de otro clúster de Nesoi.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importar…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Running applications</source>
+        <translation>Aplicaciones en ejecución</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Estado y versión en ejecución desconocidos</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>Este nodo es demasiado antiguo para listar instancias. Actualícelo a la versión 0.5.0 o posterior.</translation>
+    </message>
+    <message>
+        <source>No application has instances. They appear here when you start them with “nesoi run --srv”.</source>
+        <translation>Ninguna aplicación tiene instancias. Aparecen aquí cuando las inicia con «nesoi run --srv».</translation>
+    </message>
+    <message>
+        <source>No instance is in service</source>
+        <translation>Ninguna instancia está en servicio</translation>
+    </message>
+    <message>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, que se sepa</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
-    <message>
-        <source>Overridden for %1</source>
-        <translation>Sobrescrito para %1</translation>
-    </message>
     <message>
         <source>All instances</source>
         <translation>Todas las instancias</translation>
@@ -4603,6 +4823,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
         <translation>La política «%1» prohíbe los cambios sin probar. Inicie una instancia que pueda probar el cambio.</translation>
     </message>
+    <message>
+        <source>A restart budget applies, so the instances will take turns. To give them the change at once, tick “Emergency”.</source>
+        <translation>Se aplica un límite de reinicios, así que las instancias se turnarán. Para que reciban el cambio de inmediato, marque «Emergencia».</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanRun</name>
@@ -4884,6 +5108,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>This returns to the last version that worked, and undoes all later changes.</source>
         <translation>Esto vuelve a la última versión que funcionó y deshace todos los cambios posteriores.</translation>
+    </message>
+    <message>
+        <source>This change does not fit the stored version. Edit that version instead.</source>
+        <translation>Este cambio no encaja en la versión guardada. Edite esa versión en su lugar.</translation>
+    </message>
+    <message>
+        <source>A later change has also changed %1. Undo that change first.</source>
+        <translation>Un cambio posterior también ha cambiado %1. Deshaga primero ese cambio.</translation>
+    </message>
+    <message>
+        <source>Apply the change of %1 again</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Aplicar de nuevo el cambio de %1</translation>
+    </message>
+    <message>
+        <source>Another change has also changed %1. Use “Merge…” on the page “Changes”.</source>
+        <translation>Otro cambio también ha cambiado %1. Use «Combinar…» en la página «Cambios».</translation>
     </message>
 </context>
 <context>
@@ -5483,6 +5724,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compare With Another Application…</source>
         <translation>Comparar con otra aplicación…</translation>
     </message>
+    <message>
+        <source>An export leaves out the web-hooks for a prefix. Only a backup keeps them.</source>
+        <translation>Una exportación omite los web-hooks de un prefijo. Solo una copia de seguridad los conserva.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceCommands</name>
@@ -5976,6 +6221,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The proposal ends, and its author sees your reason.</source>
         <translation>La propuesta termina y su autor verá el motivo.</translation>
     </message>
+    <message>
+        <source>Hurry the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Acelerar el cambio de %1</translation>
+    </message>
+    <message>
+        <source>Give It to All Now</source>
+        <translation>Aplicar ya a todas</translation>
+    </message>
+    <message>
+        <source>All instances get the stored version at once, so the service may be interrupted. This is an emergency write.</source>
+        <translation>Todas las instancias reciben a la vez la versión guardada, por lo que el servicio puede interrumpirse. Es una escritura de emergencia.</translation>
+    </message>
+    <message>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>Este recurso ha cambiado entretanto.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutStepBars</name>
@@ -6105,10 +6367,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>Iniciado por %1, %2.</translation>
-    </message>
-    <message>
-        <source>Reason: %1</source>
-        <translation>Motivo: %1</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -6248,6 +6506,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because the policy does not name its service: %1</source>
         <translation>Omitidos porque la política no nombra su servicio: %1</translation>
     </message>
+    <message>
+        <source>Reason for the change: %1</source>
+        <translation>Motivo del cambio: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
@@ -6282,6 +6544,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Stored (%1)</source>
         <translation>Guardada (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SaveWatch</name>
+    <message>
+        <source>Your change of %1 was saved only on a node that is cut off or down</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Su cambio de %1 solo se guardó en un nodo aislado o caído</translation>
+    </message>
+    <message>
+        <source>Your change of %1 was overwritten by a write that had not seen it</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Su cambio de %1 fue sobrescrito por una escritura que no lo conocía</translation>
+    </message>
+    <message>
+        <source>The console has kept your edit.</source>
+        <translation>La consola ha conservado su edición.</translation>
+    </message>
+    <message>
+        <source>Apply Again…</source>
+        <extracomment>Button: reviews a change again that has not reached the cluster.</extracomment>
+        <translation>Aplicar de nuevo…</translation>
     </message>
 </context>
 <context>
@@ -7461,11 +7745,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>%1 de %2 sanas</translation>
     </message>
     <message>
-        <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
-        <translation>Justo antes se cambió %1.</translation>
-    </message>
-    <message>
         <source>Review that change, and undo it if it is the cause.</source>
         <translation>Revise ese cambio y deshágalo si es la causa.</translation>
     </message>
@@ -7868,6 +8147,49 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Restore that version from the history, or acknowledge this entry.</source>
         <translation>Restaure esa versión desde el historial o confirme esta entrada.</translation>
     </message>
+    <message>
+        <source>Start it, or hand its vote over to another node.</source>
+        <translation>Inícielo o transfiera su voto a otro nodo.</translation>
+    </message>
+    <message>
+        <source>The node is running, but cut off.</source>
+        <translation>El nodo está en marcha, pero aislado.</translation>
+    </message>
+    <message>
+        <source>The node is running and sees a majority, but the connected node cannot reach it.</source>
+        <translation>El nodo está en marcha y ve una mayoría, pero el nodo conectado no lo alcanza.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between the nodes.</source>
+        <translation>Compruebe la red y los cortafuegos entre los nodos.</translation>
+    </message>
+    <message>
+        <source>Site %1 has no live instance.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>El sitio %1 no tiene ninguna instancia activa.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>Estos sitios no tienen ninguna instancia activa: %1.</translation>
+    </message>
+    <message>
+        <source>Check the machines there, and their connection to the nodes.</source>
+        <translation>Compruebe las máquinas de allí y su conexión con los nodos.</translation>
+    </message>
+    <message>
+        <source>site lost</source>
+        <extracomment>State of a service that has no live instance in a site, such as a data centre.</extracomment>
+        <translation>sitio perdido</translation>
+    </message>
+    <message>
+        <source>A change of %1 may be the cause.</source>
+        <extracomment>%1: path of an application. %2: a text such as &quot;just now&quot; or &quot;3 min ago&quot;.</extracomment>
+        <translation>Un cambio de %1 puede ser la causa.</translation>
+    </message>
+    <message>
+        <source>%1 was changed %2.</source>
+        <translation>%1 se cambió %2.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>
@@ -7906,11 +8228,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
-        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
-        <translation>Escriba /app/NOMBRE para una aplicación o /srv/NOMBRE para un servicio.</translation>
-    </message>
-    <message>
         <source>There is no application %1 yet: the web-hook waits for it.</source>
         <translation>Aún no existe la aplicación %1: el web-hook la espera.</translation>
     </message>
@@ -7922,6 +8239,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Watches</source>
         <extracomment>Label of a field: the application or service that a web-hook watches.</extracomment>
         <translation>&amp;Observa</translation>
+    </message>
+    <message>
+        <source>A web-hook for a prefix needs release 0.6.0 on all nodes. Upgrade them, or enter one application.</source>
+        <translation>Un web-hook para un prefijo necesita la versión 0.6.0 en todos los nodos. Actualícelos o escriba una sola aplicación.</translation>
+    </message>
+    <message>
+        <source>Enter /app/NAME for an application, /app/PREFIX* for several, or /srv/NAME for a service.</source>
+        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME and PREFIX may be translated.</extracomment>
+        <translation>Escriba /app/NOMBRE para una aplicación, /app/PREFIJO* para varias o /srv/NOMBRE para un servicio.</translation>
     </message>
 </context>
 <context>
@@ -7947,6 +8273,21 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TileList</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <extracomment>The last tile stands for the nodes or applications that have no tile of their own.</extracomment>
+        <translation>
+            <numerusform>y %Ln más</numerusform>
+            <numerusform>y %Ln más</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>Mostrar todo</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TimePlot</name>
     <message>
         <source>Nothing measured yet</source>
@@ -7967,6 +8308,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restore…</source>
         <translation>Restaurar…</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <extracomment>Title of a tab: the changes and rollouts of an application.</extracomment>
+        <translation>Historial</translation>
     </message>
 </context>
 <context>
@@ -8406,9 +8752,94 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>puesto fuera de servicio</translation>
     </message>
     <message>
-        <source>Proposed by %1</source>
-        <extracomment>%1: name of a user.</extracomment>
-        <translation>Propuesto por %1</translation>
+        <source>after %1</source>
+        <extracomment>When a proposal was rejected. Only the time of the proposal is known, which is %1.</extracomment>
+        <translation>después de %1</translation>
+    </message>
+    <message>
+        <source>Proposed by %1 on %2</source>
+        <extracomment>%1: name of a user. %2: a date and a time.</extracomment>
+        <translation>Propuesto por %1 el %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionPair</name>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>A fact about a file or a secret, such as &quot;Line breaks: CRLF&quot;.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>El archivo está vacío.</translation>
+    </message>
+    <message>
+        <source>%1 (added)</source>
+        <extracomment>%1: path of a file in a folder.</extracomment>
+        <translation>%1 (añadido)</translation>
+    </message>
+    <message>
+        <source>%1 (changed)</source>
+        <translation>%1 (modificado)</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1 (quitado)</translation>
+    </message>
+    <message>
+        <source>Patch for %1: %2</source>
+        <extracomment>%1: name of a host or a label. %2: such as &quot;site.conf (changed)&quot;.</extracomment>
+        <translation>Parche para %1: %2</translation>
+    </message>
+    <message>
+        <source>The patch removes this file.</source>
+        <translation>El parche quita este archivo.</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Escritura del parche para %1</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret. A filter, such as &quot;url&quot;, escapes its value.</extracomment>
+        <translation>Versión del secreto %1</translation>
+    </message>
+    <message>
+        <source>Filter for the secret %1</source>
+        <translation>Filtro para el secreto %1</translation>
+    </message>
+    <message>
+        <source>Values that differ from the file</source>
+        <translation>Valores que difieren del archivo</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Codificación del archivo</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Salto de línea final</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Saltos de línea</translation>
+    </message>
+    <message>
+        <source>Format of the file</source>
+        <translation>Formato del archivo</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>sí</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>no</translation>
+    </message>
+    <message>
+        <source>Other fields of the document</source>
+        <translation>Otros campos del documento</translation>
     </message>
 </context>
 <context>
@@ -8574,10 +9005,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::WriteNotice</name>
     <message>
-        <source>The node that has stored the change is cut off from the majority.</source>
-        <translation>El nodo que guardó el cambio está aislado de la mayoría.</translation>
-    </message>
-    <message>
         <source>The node has accepted the change alone, without the leader.</source>
         <translation>El nodo ha aceptado el cambio por su cuenta, sin el líder.</translation>
     </message>
@@ -8588,6 +9015,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The node has accepted the change</source>
         <translation>El nodo ha aceptado el cambio</translation>
+    </message>
+    <message>
+        <source>Saved only on a node that is cut off</source>
+        <translation>Guardado solo en un nodo aislado</translation>
     </message>
 </context>
 </TS>

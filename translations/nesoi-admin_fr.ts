@@ -393,6 +393,23 @@
         <source>&amp;Copy and Close</source>
         <translation>&amp;Copier et fermer</translation>
     </message>
+    <message>
+        <source>The file was not saved: %1. Try again, or copy the token.</source>
+        <extracomment>%1: the reason.</extracomment>
+        <translation>Le fichier n’a pas été enregistré&#xa0;: %1. Réessayez, ou copiez le jeton.</translation>
+    </message>
+    <message>
+        <source>Only you can read the saved file. Use it with this command:</source>
+        <translation>Vous seul pouvez lire le fichier enregistré. Utilisez-le avec cette commande&#xa0;:</translation>
+    </message>
+    <message>
+        <source>The file has no CA, so clients must already trust the nodes.</source>
+        <translation>Le fichier ne contient pas d’autorité de certification, les clients doivent donc déjà faire confiance aux nœuds.</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Context File…</source>
+        <translation>&amp;Enregistrer comme fichier de contexte…</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -518,6 +535,14 @@
         <source>Applications appear as soon as a node can be reached.</source>
         <translation>Les applications s’affichent dès qu’un nœud répond.</translation>
     </message>
+    <message>
+        <source>Only Failing</source>
+        <translation>Seulement en échec</translation>
+    </message>
+    <message>
+        <source>No application is known to be failing</source>
+        <translation>Aucune application en échec n’est connue</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ApplicationModel</name>
@@ -530,6 +555,18 @@
         <source>Updated</source>
         <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Mise à jour</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instances</translation>
+    </message>
+    <message>
+        <source>How many instances serve with the application.</source>
+        <translation>Nombre d’instances en service avec l’application.</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
     </message>
 </context>
 <context>
@@ -670,18 +707,6 @@
         <translation>Toute la ressource</translation>
     </message>
     <message>
-        <source>Encoding of the file</source>
-        <translation>Encodage du fichier</translation>
-    </message>
-    <message>
-        <source>Line break at the end</source>
-        <translation>Saut de ligne final</translation>
-    </message>
-    <message>
-        <source>Line breaks</source>
-        <translation>Sauts de ligne</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>Fichier</translation>
     </message>
@@ -758,15 +783,6 @@
         <translation>Versions des secrets</translation>
     </message>
     <message>
-        <source>Version of the secret %1</source>
-        <extracomment>%1: name of a secret.</extracomment>
-        <translation>Version du secret %1</translation>
-    </message>
-    <message>
-        <source>Encoding of the secret %1</source>
-        <translation>Encodage du secret %1</translation>
-    </message>
-    <message>
         <source>%1 (not in the configuration)</source>
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (hors configuration)</translation>
@@ -774,11 +790,6 @@
     <message>
         <source>Spelling of the patches</source>
         <translation>Écriture des patchs</translation>
-    </message>
-    <message>
-        <source>Spelling of the patch for %1</source>
-        <extracomment>%1: name of a host or a label.</extracomment>
-        <translation>Écriture du patch pour %1</translation>
     </message>
 </context>
 <context>
@@ -824,7 +835,7 @@
     <name>nesoi::ChangesPage</name>
     <message>
         <source>Then</source>
-        <translation>Avant</translation>
+        <translation>À l’époque</translation>
     </message>
     <message>
         <source>Now</source>
@@ -910,11 +921,7 @@
     <message>
         <source>&amp;Undo…</source>
         <extracomment>Undoes the selected changes.</extracomment>
-        <translation>Ann&amp;uler…</translation>
-    </message>
-    <message>
-        <source>Undoes the selected changes. Shows the differences before anything is sent.</source>
-        <translation>Annule les modifications sélectionnées. Montre les différences avant tout envoi.</translation>
+        <translation>Dé&amp;faire…</translation>
     </message>
     <message>
         <source>E&amp;xport…</source>
@@ -961,6 +968,26 @@
     <message>
         <source>Lists what was different at an earlier time, and lets you restore it</source>
         <translation>Liste ce qui était différent à un moment antérieur et permet de le restaurer</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) selected</source>
+        <translation>
+            <numerusform>%Ln modification sélectionnée</numerusform>
+            <numerusform>%Ln modifications sélectionnées</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A change on another node has overwritten this one.</source>
+        <translation>Une modification sur un autre nœud a écrasé celle-ci.</translation>
+    </message>
+    <message>
+        <source>Apply &amp;Again…</source>
+        <extracomment>Button: repeats a change that another one has overwritten.</extracomment>
+        <translation>Ré&amp;appliquer…</translation>
+    </message>
+    <message>
+        <source>Undoes the selected changes, and keeps the later ones. Shows the differences before anything is sent.</source>
+        <translation>Défait les modifications sélectionnées et conserve les suivantes. Montre les différences avant tout envoi.</translation>
     </message>
 </context>
 <context>
@@ -1053,6 +1080,20 @@
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Hors ligne. Voici l’état d’il y a %1.</translation>
+    </message>
+    <message>
+        <source>Suspicion: %1</source>
+        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
+        <translation>Suspicion&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Compared: %1</source>
+        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
+        <translation>Comparé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Clock offset: %1</source>
+        <translation>Décalage d’horloge&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -1194,7 +1235,7 @@
     <message>
         <source>%1. The “Undo” button is in the main window.</source>
         <extracomment>%1: what was done.</extracomment>
-        <translation>%1. Le bouton « Annuler » se trouve dans la fenêtre principale.</translation>
+        <translation>%1. Le bouton « Défaire » se trouve dans la fenêtre principale.</translation>
     </message>
     <message>
         <source>&amp;Restore…</source>
@@ -1526,7 +1567,7 @@
     <message>
         <source>&amp;Remove</source>
         <extracomment>Button: removes a connection from the list.</extracomment>
-        <translation>&amp;Supprimer</translation>
+        <translation>&amp;Retirer</translation>
     </message>
     <message>
         <source>&amp;Name</source>
@@ -1721,6 +1762,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the connection, such as Production</source>
         <translation>Nom de la connexion, par exemple Production</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyLinkAction</name>
+    <message>
+        <source>The link was copied: %1</source>
+        <translation>Le lien a été copié&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <extracomment>Copies the address of what the console shows, for a web browser.</extracomment>
+        <translation>Copier le lien</translation>
     </message>
 </context>
 <context>
@@ -1928,7 +1981,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Sent</source>
         <extracomment>Title of a column: when a notification was sent to a web-hook.</extracomment>
-        <translation>Envoi</translation>
+        <translation>Envoyé</translation>
     </message>
     <message>
         <source>Outcome</source>
@@ -2087,10 +2140,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln lignes inchangées</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Other fields of the document</source>
-        <translation>Autres champs du document</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -2130,7 +2179,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <name>nesoi::EditMenu</name>
     <message>
         <source>&amp;Undo</source>
-        <translation>&amp;Annuler</translation>
+        <translation>&amp;Défaire</translation>
     </message>
     <message>
         <source>&amp;Redo</source>
@@ -2187,19 +2236,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Now</source>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>Maintenant</translation>
-    </message>
-    <message>
-        <source>Your last edit for “%1” in %2 was not kept</source>
-        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
-        <translation>Votre dernière modification pour «&#xa0;%1&#xa0;» dans %2 n’a pas été conservée</translation>
-    </message>
-    <message>
-        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
-        <translation>Elle n’a pas pu être convertie en patch. Vérifiez dans le brouillon ce que vous avez saisi avant l’erreur.</translation>
-    </message>
-    <message>
-        <source>Copy the text</source>
-        <translation>Copier le texte</translation>
     </message>
     <message>
         <source>It is not known whether %1 was saved</source>
@@ -2263,10 +2299,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Cette ressource a été supprimée ailleurs</translation>
     </message>
     <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>Ce que vous voyez ici est tout ce qu’il en reste.</translation>
-    </message>
-    <message>
         <source>Create again…</source>
         <translation>Créer de nouveau…</translation>
     </message>
@@ -2298,6 +2330,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Retry</source>
         <translation>Réessayer</translation>
+    </message>
+    <message>
+        <source>You can create it again with the text that you see here.</source>
+        <translation>Vous pouvez la créer de nouveau avec le texte affiché ici.</translation>
     </message>
 </context>
 <context>
@@ -2404,6 +2440,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
         <translation>C’est un fichier de contexte. Choisissez «&#xa0;Importer un fichier de contexte&#xa0;» dans le menu Fichier.</translation>
     </message>
+    <message>
+        <source>This is a folder. Store it with “nesoi put /app/NAME/config FOLDER”. You can then edit its files here.</source>
+        <translation>Ceci est un dossier. Enregistrez-le avec «&#xa0;nesoi put /app/NOM/config DOSSIER&#xa0;». Vous pourrez ensuite modifier ses fichiers ici.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::FindBar</name>
@@ -2482,6 +2522,90 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::FolderEditor</name>
+    <message>
+        <source>Files</source>
+        <translation>Fichiers</translation>
+    </message>
+    <message>
+        <source>Add File…</source>
+        <translation>Ajouter un fichier…</translation>
+    </message>
+    <message>
+        <source>Rename File…</source>
+        <translation>Renommer le fichier…</translation>
+    </message>
+    <message>
+        <source>Remove File</source>
+        <translation>Supprimer le fichier</translation>
+    </message>
+    <message>
+        <source>%1 •</source>
+        <translation>%1 •</translation>
+    </message>
+    <message>
+        <source>%1, edited</source>
+        <translation>%1, modifié</translation>
+    </message>
+    <message>
+        <source>New File</source>
+        <translation>Nouveau fichier</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>Renommer %1</translation>
+    </message>
+    <message>
+        <source>The path in the folder, such as sites/shop.conf</source>
+        <translation>Le chemin dans le dossier, par exemple sites/shop.conf</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>“%1” already exists. Choose another name.</source>
+        <translation>«&#xa0;%1&#xa0;» existe déjà. Choisissez un autre nom.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HandOverDialog</name>
+    <message>
+        <source>Hand over the vote of %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Transférer la voix de %1&#xa0;?</translation>
+    </message>
+    <message>
+        <source>New voter</source>
+        <translation>Nouveau votant</translation>
+    </message>
+    <message>
+        <source>The other voters keep their votes. Checking that they are running takes a few seconds.</source>
+        <translation>Les autres votants gardent leur voix. Vérifier qu’ils sont en marche prend quelques secondes.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote</source>
+        <translation>&amp;Transférer la voix</translation>
+    </message>
+    <message>
+        <source>All running nodes have a vote already. Add a node first.</source>
+        <translation>Tous les nœuds en marche ont déjà une voix. Ajoutez d’abord un nœud.</translation>
+    </message>
+    <message>
+        <source>The voters have changed meanwhile. Close this dialog, and check them.</source>
+        <translation>Les votants ont changé entre-temps. Fermez cette fenêtre et vérifiez-les.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because %1 is silent. Check that it is running.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Rien n’a été modifié, car %1 est silencieux. Vérifiez qu’il est en marche.</translation>
+    </message>
+    <message>
+        <source>The handover has begun. It is complete once no outgoing voter is listed.</source>
+        <translation>Le transfert a commencé. Il est terminé dès qu’aucun votant sortant n’est listé.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -2527,6 +2651,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>Une messagerie reçoit des messages pour des personnes. Son adresse est un secret, donc seul son début est réaffiché.</translation>
+    </message>
+    <message>
+        <source>End each message with a link to the web page</source>
+        <extracomment>Check box of a web-hook for a chat.</extracomment>
+        <translation>Terminer chaque message par un lien vers la page web</translation>
+    </message>
+    <message>
+        <source>The nodes need the option --public-url for this.</source>
+        <translation>Pour cela, les nœuds ont besoin de l’option --public-url.</translation>
     </message>
 </context>
 <context>
@@ -3206,17 +3339,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>aucune</translation>
     </message>
     <message>
-        <source>Refused the stored version. %1</source>
-        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
-        <translation>A refusé la version enregistrée. %1</translation>
-    </message>
-    <message>
         <source>Its file is current, but its program was not restarted or signalled.</source>
         <translation>Son fichier est à jour, mais son programme n’a pas été redémarré et n’a reçu aucun signal.</translation>
     </message>
     <message>
         <source>Its token may not read the application.</source>
         <translation>Son jeton n’a pas le droit de lire l’application.</translation>
+    </message>
+    <message>
+        <source>It is still reading the application.</source>
+        <extracomment>These say why an instance has no configuration.</extracomment>
+        <translation>Elle lit encore l’application.</translation>
+    </message>
+    <message>
+        <source>The application does not exist.</source>
+        <translation>L’application n’existe pas.</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret.</source>
+        <translation>Elle ne peut pas obtenir un secret.</translation>
     </message>
 </context>
 <context>
@@ -3283,16 +3424,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rétablir la bonne version…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
-        <translation>Différence</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
-        <translation>Chronologie</translation>
-    </message>
-    <message>
         <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
         <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
         <translation>À tour de rôle&#xa0;: %L1 à jour, %L2 à l’essai, %L3 en attente</translation>
@@ -3306,6 +3437,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: a command.</extracomment>
         <translation>Aucune instance n’est enregistrée. Démarrez-en une avec&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>Hurry…</source>
+        <extracomment>Button: gives a change to all instances at once, instead of one after the other.</extracomment>
+        <translation>Accélérer…</translation>
+    </message>
+    <message>
+        <source>See the Overview for more.</source>
+        <extracomment>After the worst problem of an application. “Overview” is a page.</extracomment>
+        <translation>La vue d’ensemble en dit plus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln site(s) without a live instance: %1.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>
+            <numerusform>%Ln site n’a aucune instance active&#xa0;: %1.</numerusform>
+            <numerusform>%Ln sites n’ont aucune instance active&#xa0;: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hide Difference</source>
+        <extracomment>Button: shows or hides how two versions of a configuration differ.</extracomment>
+        <translation>Masquer la différence</translation>
+    </message>
+    <message>
+        <source>Show Difference</source>
+        <translation>Afficher la différence</translation>
+    </message>
+    <message>
+        <source>This version has failed on its canaries. If it is bad, the whole service will fail.</source>
+        <translation>Cette version a échoué sur ses instances canari. Si elle est défectueuse, tout le service tombera en panne.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::JsonEditor</name>
@@ -3316,7 +3478,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>&amp;Undo</source>
-        <translation>&amp;Annuler</translation>
+        <translation>&amp;Défaire</translation>
     </message>
     <message>
         <source>&amp;Redo</source>
@@ -3506,46 +3668,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 needs a token</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 nécessite un jeton</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MemberCard</name>
-    <message>
-        <source>Id</source>
-        <extracomment>Of a member: 16 hexadecimal digits</extracomment>
-        <translation>Id</translation>
-    </message>
-    <message>
-        <source>Clock offset</source>
-        <translation>Décalage d’horloge</translation>
-    </message>
-    <message>
-        <source>Generation</source>
-        <extracomment>Of a member: number of its starts</extracomment>
-        <translation>Génération</translation>
-    </message>
-    <message>
-        <source>Gossip heartbeat</source>
-        <translation>Heartbeat gossip</translation>
-    </message>
-    <message>
-        <source>Priority</source>
-        <extracomment>Of a member: used for the election of a leader</extracomment>
-        <translation>Priorité</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>Version</translation>
-    </message>
-    <message>
-        <source>Compared</source>
-        <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
-        <translation>Comparé</translation>
-    </message>
-    <message>
-        <source>Suspicion</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Suspicion</translation>
     </message>
 </context>
 <context>
@@ -3788,6 +3910,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1 to %3 are numbers of nodes.</extracomment>
         <translation>Votants actifs&#xa0;: %L1 sur %L2. La majorité en exige %L3.</translation>
     </message>
+    <message>
+        <source>in a minority</source>
+        <extracomment>State of a member of the cluster: it reaches no majority of the members</extracomment>
+        <translation>en minorité</translation>
+    </message>
+    <message>
+        <source>running, but cut off</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but reaches no majority of the members</extracomment>
+        <translation>en marche, mais isolé</translation>
+    </message>
+    <message>
+        <source>running, but out of reach</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but not to the connected node</extracomment>
+        <translation>en marche, mais injoignable</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3818,19 +3955,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Retirer du cluster…</translation>
     </message>
     <message>
-        <source>Table</source>
-        <extracomment>Title of a tab with a table of the nodes.</extracomment>
-        <translation>Tableau</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Title of a tab with a map of the nodes.</extracomment>
-        <translation>Carte</translation>
-    </message>
-    <message>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>Co&amp;mparer à ce nœud</translation>
+    </message>
+    <message>
+        <source>Only an administrator with a writable connection can hand over the vote.</source>
+        <translation>Seul un administrateur disposant d’une connexion en écriture peut transférer la voix.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote…</source>
+        <translation>&amp;Transférer la voix…</translation>
     </message>
 </context>
 <context>
@@ -4113,13 +4248,98 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>It is not known whether the warning was acknowledged</source>
         <translation>On ne sait pas si l’avertissement a été acquitté</translation>
     </message>
+    <message>
+        <source>no site</source>
+        <translation>sans site</translation>
+    </message>
+    <message>
+        <source>others</source>
+        <extracomment>Stands for the remaining sites of an application.</extracomment>
+        <translation>autres</translation>
+    </message>
+    <message numerus="yes">
+        <source>%L1 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>%L1 sur %Ln instance en bonne santé</numerusform>
+            <numerusform>%L1 sur %Ln instances en bonne santé</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>La commande a été copiée.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Copier la commande</translation>
+    </message>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Enregistrer une configuration</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Déposez un fichier de configuration sur cette fenêtre, ou choisissez-en un.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Choisir un fichier…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Inscrire un service</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Ajoutez ici son premier hôte, ou laissez votre programme s’inscrire lui-même.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>Nouveau service…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Importer des données existantes</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Reprenez l’exportation d’un autre cluster Nesoi.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importer…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
+    </message>
+    <message>
+        <source>Running applications</source>
+        <translation>Applications en cours d’exécution</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Santé et version en cours inconnues</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>Ce nœud est trop ancien pour lister les instances. Mettez-le à jour vers la version 0.5.0 ou ultérieure.</translation>
+    </message>
+    <message>
+        <source>No application has instances. They appear here when you start them with “nesoi run --srv”.</source>
+        <translation>Aucune application n’a d’instances. Elles apparaissent ici quand vous les démarrez avec « nesoi run --srv ».</translation>
+    </message>
+    <message>
+        <source>No instance is in service</source>
+        <translation>Aucune instance n’est en service</translation>
+    </message>
+    <message>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, pour autant qu’on sache</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
-    <message>
-        <source>Overridden for %1</source>
-        <translation>Remplacé pour %1</translation>
-    </message>
     <message>
         <source>All instances</source>
         <translation>Toutes les instances</translation>
@@ -4167,7 +4387,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <name>nesoi::PlanDialog</name>
     <message>
         <source>Undo…</source>
-        <translation>Annuler…</translation>
+        <translation>Défaire…</translation>
     </message>
     <message>
         <source>Redo…</source>
@@ -4603,6 +4823,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
         <translation>La politique «&#xa0;%1&#xa0;» interdit les modifications sans essai. Démarrez une instance qui puisse l’essayer.</translation>
     </message>
+    <message>
+        <source>A restart budget applies, so the instances will take turns. To give them the change at once, tick “Emergency”.</source>
+        <translation>Un budget de redémarrages s’applique, les instances passeront donc à tour de rôle. Pour leur donner la modification immédiatement, cochez «&#xa0;Urgence&#xa0;».</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanRun</name>
@@ -4762,8 +4986,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message numerus="yes">
         <source>Undo %Ln change(s)</source>
         <translation>
-            <numerusform>Annuler %Ln modification</numerusform>
-            <numerusform>Annuler %Ln modifications</numerusform>
+            <numerusform>Défaire %Ln modification</numerusform>
+            <numerusform>Défaire %Ln modifications</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -4884,6 +5108,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>This returns to the last version that worked, and undoes all later changes.</source>
         <translation>Cela rétablit la dernière version qui fonctionnait et annule toutes les modifications ultérieures.</translation>
+    </message>
+    <message>
+        <source>This change does not fit the stored version. Edit that version instead.</source>
+        <translation>Cette modification ne s’applique pas à la version enregistrée. Modifiez plutôt cette version.</translation>
+    </message>
+    <message>
+        <source>A later change has also changed %1. Undo that change first.</source>
+        <translation>Une modification ultérieure a aussi modifié %1. Annulez-la d’abord.</translation>
+    </message>
+    <message>
+        <source>Apply the change of %1 again</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Réappliquer la modification de %1</translation>
+    </message>
+    <message>
+        <source>Another change has also changed %1. Use “Merge…” on the page “Changes”.</source>
+        <translation>Une autre modification a aussi modifié %1. Utilisez «&#xa0;Fusionner…&#xa0;» sur la page «&#xa0;Modifications&#xa0;».</translation>
     </message>
 </context>
 <context>
@@ -5483,6 +5724,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compare With Another Application…</source>
         <translation>Comparer à une autre application…</translation>
     </message>
+    <message>
+        <source>An export leaves out the web-hooks for a prefix. Only a backup keeps them.</source>
+        <translation>Un export omet les web-hooks d’un préfixe. Seule une sauvegarde les conserve.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceCommands</name>
@@ -5976,6 +6221,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The proposal ends, and its author sees your reason.</source>
         <translation>La proposition prend fin, et son auteur voit votre motif.</translation>
     </message>
+    <message>
+        <source>Hurry the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Accélérer la modification de %1</translation>
+    </message>
+    <message>
+        <source>Give It to All Now</source>
+        <translation>Appliquer à toutes maintenant</translation>
+    </message>
+    <message>
+        <source>All instances get the stored version at once, so the service may be interrupted. This is an emergency write.</source>
+        <translation>Toutes les instances reçoivent la version enregistrée en même temps, ce qui peut interrompre le service. Il s’agit d’une écriture d’urgence.</translation>
+    </message>
+    <message>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>Cette ressource a été modifiée entre-temps.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutStepBars</name>
@@ -6107,10 +6369,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Lancé par %1, %2.</translation>
     </message>
     <message>
-        <source>Reason: %1</source>
-        <translation>Motif&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>Roll Out…</source>
         <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
         <translation>Déployer…</translation>
@@ -6130,7 +6388,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Undo…</source>
-        <translation>Annuler…</translation>
+        <translation>Défaire…</translation>
     </message>
     <message>
         <source>Edit This Change</source>
@@ -6248,6 +6506,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because the policy does not name its service: %1</source>
         <translation>Ignorés car la politique ne nomme pas leur service&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>Reason for the change: %1</source>
+        <translation>Motif de la modification&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
@@ -6282,6 +6544,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Stored (%1)</source>
         <translation>Enregistrée (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SaveWatch</name>
+    <message>
+        <source>Your change of %1 was saved only on a node that is cut off or down</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Votre modification de %1 n’a été enregistrée que sur un nœud isolé ou en panne</translation>
+    </message>
+    <message>
+        <source>Your change of %1 was overwritten by a write that had not seen it</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Votre modification de %1 a été écrasée par une écriture qui n’en avait pas connaissance</translation>
+    </message>
+    <message>
+        <source>The console has kept your edit.</source>
+        <translation>La console a conservé votre modification.</translation>
+    </message>
+    <message>
+        <source>Apply Again…</source>
+        <extracomment>Button: reviews a change again that has not reached the cluster.</extracomment>
+        <translation>Réappliquer…</translation>
     </message>
 </context>
 <context>
@@ -6592,7 +6876,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
-        <translation>Supprimer</translation>
+        <translation>Retirer</translation>
     </message>
 </context>
 <context>
@@ -7461,11 +7745,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>%1 sur %2 en bonne santé</translation>
     </message>
     <message>
-        <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
-        <translation>Juste avant, %1 a été modifiée.</translation>
-    </message>
-    <message>
         <source>Review that change, and undo it if it is the cause.</source>
         <translation>Vérifiez cette modification, et annulez-la si elle est en cause.</translation>
     </message>
@@ -7868,6 +8147,49 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Restore that version from the history, or acknowledge this entry.</source>
         <translation>Restaurez cette version depuis l’historique, ou acquittez cette entrée.</translation>
     </message>
+    <message>
+        <source>Start it, or hand its vote over to another node.</source>
+        <translation>Démarrez-le, ou transférez sa voix à un autre nœud.</translation>
+    </message>
+    <message>
+        <source>The node is running, but cut off.</source>
+        <translation>Le nœud est en marche, mais isolé.</translation>
+    </message>
+    <message>
+        <source>The node is running and sees a majority, but the connected node cannot reach it.</source>
+        <translation>Le nœud est en marche et voit une majorité, mais le nœud connecté ne peut pas le joindre.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between the nodes.</source>
+        <translation>Vérifiez le réseau et les pare-feu entre les nœuds.</translation>
+    </message>
+    <message>
+        <source>Site %1 has no live instance.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>Le site %1 n’a aucune instance active.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>Ces sites n’ont aucune instance active&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Check the machines there, and their connection to the nodes.</source>
+        <translation>Vérifiez les machines sur place et leur connexion aux nœuds.</translation>
+    </message>
+    <message>
+        <source>site lost</source>
+        <extracomment>State of a service that has no live instance in a site, such as a data centre.</extracomment>
+        <translation>site perdu</translation>
+    </message>
+    <message>
+        <source>A change of %1 may be the cause.</source>
+        <extracomment>%1: path of an application. %2: a text such as &quot;just now&quot; or &quot;3 min ago&quot;.</extracomment>
+        <translation>Une modification de %1 en est peut-être la cause.</translation>
+    </message>
+    <message>
+        <source>%1 was changed %2.</source>
+        <translation>%1 a été modifiée %2.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>
@@ -7906,11 +8228,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
-        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
-        <translation>Écrivez /app/NOM pour une application, ou /srv/NOM pour un service.</translation>
-    </message>
-    <message>
         <source>There is no application %1 yet: the web-hook waits for it.</source>
         <translation>L’application %1 n’existe pas encore&#xa0;: le web-hook l’attend.</translation>
     </message>
@@ -7922,6 +8239,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Watches</source>
         <extracomment>Label of a field: the application or service that a web-hook watches.</extracomment>
         <translation>&amp;Observe</translation>
+    </message>
+    <message>
+        <source>A web-hook for a prefix needs release 0.6.0 on all nodes. Upgrade them, or enter one application.</source>
+        <translation>Un web-hook pour un préfixe exige la version 0.6.0 sur tous les nœuds. Mettez-les à niveau, ou saisissez une seule application.</translation>
+    </message>
+    <message>
+        <source>Enter /app/NAME for an application, /app/PREFIX* for several, or /srv/NAME for a service.</source>
+        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME and PREFIX may be translated.</extracomment>
+        <translation>Écrivez /app/NOM pour une application, /app/PRÉFIXE* pour plusieurs, ou /srv/NOM pour un service.</translation>
     </message>
 </context>
 <context>
@@ -7947,6 +8273,21 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TileList</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <extracomment>The last tile stands for the nodes or applications that have no tile of their own.</extracomment>
+        <translation>
+            <numerusform>et %Ln de plus</numerusform>
+            <numerusform>et %Ln de plus</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>Tout afficher</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TimePlot</name>
     <message>
         <source>Nothing measured yet</source>
@@ -7962,11 +8303,16 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <name>nesoi::TimelineView</name>
     <message>
         <source>Undo…</source>
-        <translation>Annuler…</translation>
+        <translation>Défaire…</translation>
     </message>
     <message>
         <source>Restore…</source>
         <translation>Restaurer…</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <extracomment>Title of a tab: the changes and rollouts of an application.</extracomment>
+        <translation>Historique</translation>
     </message>
 </context>
 <context>
@@ -8406,9 +8752,94 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>mis hors service</translation>
     </message>
     <message>
-        <source>Proposed by %1</source>
-        <extracomment>%1: name of a user.</extracomment>
-        <translation>Proposé par %1</translation>
+        <source>after %1</source>
+        <extracomment>When a proposal was rejected. Only the time of the proposal is known, which is %1.</extracomment>
+        <translation>après %1</translation>
+    </message>
+    <message>
+        <source>Proposed by %1 on %2</source>
+        <extracomment>%1: name of a user. %2: a date and a time.</extracomment>
+        <translation>Proposé par %1 le %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionPair</name>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>A fact about a file or a secret, such as &quot;Line breaks: CRLF&quot;.</extracomment>
+        <translation>%1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>Le fichier est vide.</translation>
+    </message>
+    <message>
+        <source>%1 (added)</source>
+        <extracomment>%1: path of a file in a folder.</extracomment>
+        <translation>%1 (ajouté)</translation>
+    </message>
+    <message>
+        <source>%1 (changed)</source>
+        <translation>%1 (modifié)</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1 (supprimé)</translation>
+    </message>
+    <message>
+        <source>Patch for %1: %2</source>
+        <extracomment>%1: name of a host or a label. %2: such as &quot;site.conf (changed)&quot;.</extracomment>
+        <translation>Patch pour %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The patch removes this file.</source>
+        <translation>Le patch supprime ce fichier.</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Écriture du patch pour %1</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret. A filter, such as &quot;url&quot;, escapes its value.</extracomment>
+        <translation>Version du secret %1</translation>
+    </message>
+    <message>
+        <source>Filter for the secret %1</source>
+        <translation>Filtre pour le secret %1</translation>
+    </message>
+    <message>
+        <source>Values that differ from the file</source>
+        <translation>Valeurs qui diffèrent du fichier</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Encodage du fichier</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Saut de ligne final</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Sauts de ligne</translation>
+    </message>
+    <message>
+        <source>Format of the file</source>
+        <translation>Format du fichier</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>oui</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>non</translation>
+    </message>
+    <message>
+        <source>Other fields of the document</source>
+        <translation>Autres champs du document</translation>
     </message>
 </context>
 <context>
@@ -8568,15 +8999,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Undo Last Change…</source>
         <extracomment>Undoes the last change that the user has sent to the cluster.</extracomment>
-        <translation>Annuler &amp;la dernière modification…</translation>
+        <translation>Défaire &amp;la dernière modification…</translation>
     </message>
 </context>
 <context>
     <name>nesoi::WriteNotice</name>
-    <message>
-        <source>The node that has stored the change is cut off from the majority.</source>
-        <translation>Le nœud qui a enregistré la modification est isolé de la majorité.</translation>
-    </message>
     <message>
         <source>The node has accepted the change alone, without the leader.</source>
         <translation>Le nœud a accepté la modification seul, sans le leader.</translation>
@@ -8588,6 +9015,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The node has accepted the change</source>
         <translation>Le nœud a accepté la modification</translation>
+    </message>
+    <message>
+        <source>Saved only on a node that is cut off</source>
+        <translation>Enregistré uniquement sur un nœud isolé</translation>
     </message>
 </context>
 </TS>

@@ -392,6 +392,23 @@
         <source>&amp;Copy and Close</source>
         <translation>コピーして閉じる(&amp;C)</translation>
     </message>
+    <message>
+        <source>The file was not saved: %1. Try again, or copy the token.</source>
+        <extracomment>%1: the reason.</extracomment>
+        <translation>ファイルを保存できませんでした: %1。再試行するか、トークンをコピーしてください。</translation>
+    </message>
+    <message>
+        <source>Only you can read the saved file. Use it with this command:</source>
+        <translation>保存したファイルはあなただけが読み取れます。次のコマンドで使用してください:</translation>
+    </message>
+    <message>
+        <source>The file has no CA, so clients must already trust the nodes.</source>
+        <translation>ファイルに CA が含まれないため、クライアントがあらかじめノードを信頼している必要があります。</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Context File…</source>
+        <translation>コンテキストファイルとして保存(&amp;S)…</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -512,6 +529,14 @@
         <source>Applications appear as soon as a node can be reached.</source>
         <translation>ノードが応答すると、アプリケーションが表示されます。</translation>
     </message>
+    <message>
+        <source>Only Failing</source>
+        <translation>失敗のみ</translation>
+    </message>
+    <message>
+        <source>No application is known to be failing</source>
+        <translation>失敗しているアプリケーションは確認されていません</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ApplicationModel</name>
@@ -524,6 +549,18 @@
         <source>Updated</source>
         <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>更新</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>インスタンス</translation>
+    </message>
+    <message>
+        <source>How many instances serve with the application.</source>
+        <translation>このアプリケーションで稼働中のインスタンスの数です。</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>形式</translation>
     </message>
 </context>
 <context>
@@ -662,18 +699,6 @@
         <translation>リソース全体</translation>
     </message>
     <message>
-        <source>Encoding of the file</source>
-        <translation>ファイルの文字コード</translation>
-    </message>
-    <message>
-        <source>Line break at the end</source>
-        <translation>末尾の改行</translation>
-    </message>
-    <message>
-        <source>Line breaks</source>
-        <translation>改行コード</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>ファイル</translation>
     </message>
@@ -750,15 +775,6 @@
         <translation>シークレットのバージョン</translation>
     </message>
     <message>
-        <source>Version of the secret %1</source>
-        <extracomment>%1: name of a secret.</extracomment>
-        <translation>シークレット %1 のバージョン</translation>
-    </message>
-    <message>
-        <source>Encoding of the secret %1</source>
-        <translation>シークレット %1 のエンコーディング</translation>
-    </message>
-    <message>
         <source>%1 (not in the configuration)</source>
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (設定の外)</translation>
@@ -766,11 +782,6 @@
     <message>
         <source>Spelling of the patches</source>
         <translation>パッチの表記</translation>
-    </message>
-    <message>
-        <source>Spelling of the patch for %1</source>
-        <extracomment>%1: name of a host or a label.</extracomment>
-        <translation>%1 のパッチの表記</translation>
     </message>
 </context>
 <context>
@@ -904,10 +915,6 @@
         <translation>元に戻す(&amp;U)…</translation>
     </message>
     <message>
-        <source>Undoes the selected changes. Shows the differences before anything is sent.</source>
-        <translation>選択した変更を元に戻します。送信前に差分を表示します。</translation>
-    </message>
-    <message>
         <source>E&amp;xport…</source>
         <translation>エクスポート(&amp;X)…</translation>
     </message>
@@ -952,6 +959,25 @@
     <message>
         <source>Lists what was different at an earlier time, and lets you restore it</source>
         <translation>過去の時点での違いを一覧表示し、復元できます</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) selected</source>
+        <translation>
+            <numerusform>%Ln 件の変更を選択中</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A change on another node has overwritten this one.</source>
+        <translation>この変更は別のノードでの変更に上書きされました。</translation>
+    </message>
+    <message>
+        <source>Apply &amp;Again…</source>
+        <extracomment>Button: repeats a change that another one has overwritten.</extracomment>
+        <translation>再適用(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Undoes the selected changes, and keeps the later ones. Shows the differences before anything is sent.</source>
+        <translation>選択した変更を元に戻し、後の変更は残します。送信前に差分を表示します。</translation>
     </message>
 </context>
 <context>
@@ -1043,6 +1069,20 @@
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>オフライン。%1 前の状態です。</translation>
+    </message>
+    <message>
+        <source>Suspicion: %1</source>
+        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
+        <translation>疑わしさ: %1</translation>
+    </message>
+    <message>
+        <source>Compared: %1</source>
+        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
+        <translation>比較: %1</translation>
+    </message>
+    <message>
+        <source>Clock offset: %1</source>
+        <translation>時計のずれ: %1</translation>
     </message>
 </context>
 <context>
@@ -1497,7 +1537,7 @@
     </message>
     <message>
         <source>Connections</source>
-        <translation>接続</translation>
+        <translation>接続一覧</translation>
     </message>
     <message>
         <source>Saved connections</source>
@@ -1511,7 +1551,7 @@
     <message>
         <source>&amp;Remove</source>
         <extracomment>Button: removes a connection from the list.</extracomment>
-        <translation>削除(&amp;R)</translation>
+        <translation>取り除く(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Name</source>
@@ -1641,7 +1681,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show</source>
         <extracomment>Button: opens the first resource that has unsent changes.</extracomment>
-        <translation>表示</translation>
+        <translation>表示する</translation>
     </message>
     <message numerus="yes">
         <source>Reading the cluster&apos;s data: %Ln resource(s) so far…</source>
@@ -1704,6 +1744,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the connection, such as Production</source>
         <translation>接続の名前 (例: 本番)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyLinkAction</name>
+    <message>
+        <source>The link was copied: %1</source>
+        <translation>リンクをコピーしました: %1</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <extracomment>Copies the address of what the console shows, for a web browser.</extracomment>
+        <translation>リンクをコピー</translation>
     </message>
 </context>
 <context>
@@ -2066,10 +2118,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>変更のない %Ln 行</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Other fields of the document</source>
-        <translation>ドキュメントのほかのフィールド</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -2146,7 +2194,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show it</source>
         <extracomment>Button: shows the resource that could not be saved.</extracomment>
-        <translation>表示</translation>
+        <translation>表示する</translation>
     </message>
     <message>
         <source>What was changed elsewhere in %1</source>
@@ -2166,19 +2214,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Now</source>
         <extracomment>Title of the version that is stored on the server.</extracomment>
         <translation>現在</translation>
-    </message>
-    <message>
-        <source>Your last edit for “%1” in %2 was not kept</source>
-        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
-        <translation>%2 の「%1」に対する最後の編集は保持されませんでした</translation>
-    </message>
-    <message>
-        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
-        <translation>パッチに変換できませんでした。エラーの前に入力した内容を下書きで確認してください。</translation>
-    </message>
-    <message>
-        <source>Copy the text</source>
-        <translation>テキストをコピー</translation>
     </message>
     <message>
         <source>It is not known whether %1 was saved</source>
@@ -2242,10 +2277,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>このリソースはほかで削除されました</translation>
     </message>
     <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>残っているのは、ここに表示されている内容だけです。</translation>
-    </message>
-    <message>
         <source>Create again…</source>
         <translation>再作成…</translation>
     </message>
@@ -2277,6 +2308,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Retry</source>
         <translation>再試行</translation>
+    </message>
+    <message>
+        <source>You can create it again with the text that you see here.</source>
+        <translation>ここに表示されているテキストで再作成できます。</translation>
     </message>
 </context>
 <context>
@@ -2381,6 +2416,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
         <translation>これはコンテキストファイルです。ファイルメニューの「コンテキストファイルをインポート」を選んでください。</translation>
     </message>
+    <message>
+        <source>This is a folder. Store it with “nesoi put /app/NAME/config FOLDER”. You can then edit its files here.</source>
+        <translation>これはフォルダーです。「nesoi put /app/NAME/config FOLDER」で保存してください。その後、ここでファイルを編集できます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::FindBar</name>
@@ -2458,6 +2497,90 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::FolderEditor</name>
+    <message>
+        <source>Files</source>
+        <translation>ファイル一覧</translation>
+    </message>
+    <message>
+        <source>Add File…</source>
+        <translation>ファイルを追加…</translation>
+    </message>
+    <message>
+        <source>Rename File…</source>
+        <translation>ファイル名を変更…</translation>
+    </message>
+    <message>
+        <source>Remove File</source>
+        <translation>ファイルを削除</translation>
+    </message>
+    <message>
+        <source>%1 •</source>
+        <translation>%1 •</translation>
+    </message>
+    <message>
+        <source>%1, edited</source>
+        <translation>%1、編集済み</translation>
+    </message>
+    <message>
+        <source>New File</source>
+        <translation>新しいファイル</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>%1 の名前の変更</translation>
+    </message>
+    <message>
+        <source>The path in the folder, such as sites/shop.conf</source>
+        <translation>フォルダー内のパス (例: sites/shop.conf)</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>“%1” already exists. Choose another name.</source>
+        <translation>「%1」はすでにあります。別の名前を選んでください。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HandOverDialog</name>
+    <message>
+        <source>Hand over the vote of %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>%1 の投票権を引き継ぎますか?</translation>
+    </message>
+    <message>
+        <source>New voter</source>
+        <translation>新しい投票ノード</translation>
+    </message>
+    <message>
+        <source>The other voters keep their votes. Checking that they are running takes a few seconds.</source>
+        <translation>他の投票ノードの投票権は変わりません。稼働の確認に数秒かかります。</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote</source>
+        <translation>投票権を引き継ぐ(&amp;H)</translation>
+    </message>
+    <message>
+        <source>All running nodes have a vote already. Add a node first.</source>
+        <translation>稼働中のノードはすべて投票権を持っています。先にノードを追加してください。</translation>
+    </message>
+    <message>
+        <source>The voters have changed meanwhile. Close this dialog, and check them.</source>
+        <translation>その間に投票ノードが変更されました。このダイアログを閉じて確認してください。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because %1 is silent. Check that it is running.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>%1 から応答がないため、何も変更されませんでした。稼働しているか確認してください。</translation>
+    </message>
+    <message>
+        <source>The handover has begun. It is complete once no outgoing voter is listed.</source>
+        <translation>引き継ぎを開始しました。退任予定の投票ノードが表示されなくなれば完了です。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -2503,6 +2626,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>チャットには人向けのメッセージが届きます。アドレスはシークレットなので、以後は先頭部分だけが表示されます。</translation>
+    </message>
+    <message>
+        <source>End each message with a link to the web page</source>
+        <extracomment>Check box of a web-hook for a chat.</extracomment>
+        <translation>各メッセージの末尾に Web ページへのリンクを付ける</translation>
+    </message>
+    <message>
+        <source>The nodes need the option --public-url for this.</source>
+        <translation>これにはノードにオプション --public-url が必要です。</translation>
     </message>
 </context>
 <context>
@@ -3178,17 +3310,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>なし</translation>
     </message>
     <message>
-        <source>Refused the stored version. %1</source>
-        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
-        <translation>保存済みのバージョンを拒否しました。%1</translation>
-    </message>
-    <message>
         <source>Its file is current, but its program was not restarted or signalled.</source>
         <translation>ファイルは最新ですが、プログラムは再起動されておらず、シグナルも受け取っていません。</translation>
     </message>
     <message>
         <source>Its token may not read the application.</source>
         <translation>そのトークンにはアプリケーションを読み取る権限がありません。</translation>
+    </message>
+    <message>
+        <source>It is still reading the application.</source>
+        <extracomment>These say why an instance has no configuration.</extracomment>
+        <translation>まだアプリケーションを読み込んでいます。</translation>
+    </message>
+    <message>
+        <source>The application does not exist.</source>
+        <translation>アプリケーションが存在しません。</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret.</source>
+        <translation>シークレットを取得できません。</translation>
     </message>
 </context>
 <context>
@@ -3251,16 +3391,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>正常なバージョンを復元…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
-        <translation>差分</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
-        <translation>タイムライン</translation>
-    </message>
-    <message>
         <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
         <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
         <translation>順番に適用中: 完了 %L1、試用中 %L2、待機中 %L3</translation>
@@ -3273,6 +3403,36 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No instance is registered. Start one with: %1</source>
         <extracomment>%1: a command.</extracomment>
         <translation>登録されたインスタンスはありません。次のコマンドで起動してください: %1</translation>
+    </message>
+    <message>
+        <source>Hurry…</source>
+        <extracomment>Button: gives a change to all instances at once, instead of one after the other.</extracomment>
+        <translation>今すぐ適用…</translation>
+    </message>
+    <message>
+        <source>See the Overview for more.</source>
+        <extracomment>After the worst problem of an application. “Overview” is a page.</extracomment>
+        <translation>詳しくは「概要」を参照してください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln site(s) without a live instance: %1.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>
+            <numerusform>稼働中のインスタンスがないサイトが %Ln 件あります: %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hide Difference</source>
+        <extracomment>Button: shows or hides how two versions of a configuration differ.</extracomment>
+        <translation>差分を隠す</translation>
+    </message>
+    <message>
+        <source>Show Difference</source>
+        <translation>差分を表示</translation>
+    </message>
+    <message>
+        <source>This version has failed on its canaries. If it is bad, the whole service will fail.</source>
+        <translation>このバージョンはカナリアインスタンスで失敗しました。問題のあるバージョンであれば、サービス全体が停止します。</translation>
     </message>
 </context>
 <context>
@@ -3473,46 +3633,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 needs a token</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 にはトークンが必要です</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MemberCard</name>
-    <message>
-        <source>Id</source>
-        <extracomment>Of a member: 16 hexadecimal digits</extracomment>
-        <translation>ID</translation>
-    </message>
-    <message>
-        <source>Clock offset</source>
-        <translation>時計のずれ</translation>
-    </message>
-    <message>
-        <source>Generation</source>
-        <extracomment>Of a member: number of its starts</extracomment>
-        <translation>世代</translation>
-    </message>
-    <message>
-        <source>Gossip heartbeat</source>
-        <translation>ゴシップのハートビート</translation>
-    </message>
-    <message>
-        <source>Priority</source>
-        <extracomment>Of a member: used for the election of a leader</extracomment>
-        <translation>優先度</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>バージョン</translation>
-    </message>
-    <message>
-        <source>Compared</source>
-        <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
-        <translation>比較</translation>
-    </message>
-    <message>
-        <source>Suspicion</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>疑わしさ</translation>
     </message>
 </context>
 <context>
@@ -3746,6 +3866,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1 to %3 are numbers of nodes.</extracomment>
         <translation>稼働中の投票ノード: %L2 個中 %L1 個。過半数には %L3 個が必要です。</translation>
     </message>
+    <message>
+        <source>in a minority</source>
+        <extracomment>State of a member of the cluster: it reaches no majority of the members</extracomment>
+        <translation>少数派</translation>
+    </message>
+    <message>
+        <source>running, but cut off</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but reaches no majority of the members</extracomment>
+        <translation>稼働中 (切り離し)</translation>
+    </message>
+    <message>
+        <source>running, but out of reach</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but not to the connected node</extracomment>
+        <translation>稼働中 (到達不能)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3776,19 +3911,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>クラスターから削除(&amp;R)…</translation>
     </message>
     <message>
-        <source>Table</source>
-        <extracomment>Title of a tab with a table of the nodes.</extracomment>
-        <translation>表</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Title of a tab with a map of the nodes.</extracomment>
-        <translation>マップ</translation>
-    </message>
-    <message>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>このノードと比較(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Only an administrator with a writable connection can hand over the vote.</source>
+        <translation>投票権を引き継げるのは、書き込み可能な接続を使う管理者だけです。</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote…</source>
+        <translation>投票権を引き継ぐ(&amp;H)…</translation>
     </message>
 </context>
 <context>
@@ -4062,13 +4195,97 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>It is not known whether the warning was acknowledged</source>
         <translation>警告が確認済みになったかどうかは不明です</translation>
     </message>
+    <message>
+        <source>no site</source>
+        <translation>サイトなし</translation>
+    </message>
+    <message>
+        <source>others</source>
+        <extracomment>Stands for the remaining sites of an application.</extracomment>
+        <translation>その他</translation>
+    </message>
+    <message numerus="yes">
+        <source>%L1 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>インスタンス %Ln 個中 %L1 個が正常</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>コマンドをコピーしました。</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>コマンドをコピー</translation>
+    </message>
+    <message>
+        <source>Store a configuration</source>
+        <translation>設定を保存する</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>設定ファイルをこのウィンドウにドロップするか、選択してください。</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>ファイルを選択…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>サービスを登録する</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>ここで最初のホストを追加するか、プログラム自身に登録させます。</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>新しいサービス…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>既存のデータをインポートする</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>別の Nesoi クラスターのエクスポートを取り込みます。</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>インポート…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Running applications</source>
+        <translation>実行中のアプリケーション</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>正常性と実行中のバージョンは不明</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>このノードは古いため、インスタンスを一覧表示できません。リリース 0.5.0 以降にアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>No application has instances. They appear here when you start them with “nesoi run --srv”.</source>
+        <translation>インスタンスのあるアプリケーションはありません。「nesoi run --srv」で起動すると、ここに表示されます。</translation>
+    </message>
+    <message>
+        <source>No instance is in service</source>
+        <translation>運用中のインスタンスはありません</translation>
+    </message>
+    <message>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1 (わかっている範囲)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
-    <message>
-        <source>Overridden for %1</source>
-        <translation>%1 では上書きされます</translation>
-    </message>
     <message>
         <source>All instances</source>
         <translation>全インスタンス</translation>
@@ -4241,7 +4458,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>S&amp;top</source>
         <extracomment>Button: stops sending changes. Resources that were not changed yet stay as they are.</extracomment>
-        <translation>中止(&amp;T)</translation>
+        <translation>停止(&amp;T)</translation>
     </message>
     <message>
         <source>The node has accepted the change with warnings</source>
@@ -4536,6 +4753,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
         <translation>ポリシー「%1」は未検証の変更を禁止しています。変更を試せるインスタンスを起動してください。</translation>
     </message>
+    <message>
+        <source>A restart budget applies, so the instances will take turns. To give them the change at once, tick “Emergency”.</source>
+        <translation>再起動の上限が適用されるため、インスタンスは順番に切り替わります。すぐに変更を反映するには「緊急」にチェックを入れてください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanRun</name>
@@ -4806,6 +5027,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This returns to the last version that worked, and undoes all later changes.</source>
         <translation>最後に正常に動作したバージョンに戻し、それ以降の変更をすべて取り消します。</translation>
     </message>
+    <message>
+        <source>This change does not fit the stored version. Edit that version instead.</source>
+        <translation>この変更は保存済みのバージョンに適用できません。代わりにそのバージョンを編集してください。</translation>
+    </message>
+    <message>
+        <source>A later change has also changed %1. Undo that change first.</source>
+        <translation>後の変更でも %1 が変更されています。先にその変更を元に戻してください。</translation>
+    </message>
+    <message>
+        <source>Apply the change of %1 again</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 の変更を再適用</translation>
+    </message>
+    <message>
+        <source>Another change has also changed %1. Use “Merge…” on the page “Changes”.</source>
+        <translation>別の変更でも %1 が変更されています。「変更」ページの「マージ…」を使用してください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -5051,7 +5289,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Rollouts</source>
-        <translation>ロールアウト</translation>
+        <translation>ロールアウト必須</translation>
     </message>
     <message>
         <source>The other policies have not been read, so it is not known whether protection is lost.</source>
@@ -5401,6 +5639,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Compare With Another Application…</source>
         <translation>別のアプリケーションと比較…</translation>
+    </message>
+    <message>
+        <source>An export leaves out the web-hooks for a prefix. Only a backup keeps them.</source>
+        <translation>プレフィックスの Web フックはエクスポートに含まれません。バックアップにのみ保存されます。</translation>
     </message>
 </context>
 <context>
@@ -5895,6 +6137,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The proposal ends, and its author sees your reason.</source>
         <translation>提案は終了し、提案者に理由が表示されます。</translation>
     </message>
+    <message>
+        <source>Hurry the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>%1 の変更を今すぐ適用</translation>
+    </message>
+    <message>
+        <source>Give It to All Now</source>
+        <translation>すべてに今すぐ適用</translation>
+    </message>
+    <message>
+        <source>All instances get the stored version at once, so the service may be interrupted. This is an emergency write.</source>
+        <translation>すべてのインスタンスに保存済みのバージョンが同時に適用されるため、サービスが中断する可能性があります。これは緊急の書き込みです。</translation>
+    </message>
+    <message>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>その後に変更されました。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutStepBars</name>
@@ -6024,10 +6283,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 が %2 に開始しました。</translation>
     </message>
     <message>
-        <source>Reason: %1</source>
-        <translation>理由: %1</translation>
-    </message>
-    <message>
         <source>Roll Out…</source>
         <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
         <translation>ロールアウト…</translation>
@@ -6059,7 +6314,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Show</source>
-        <translation>表示</translation>
+        <translation>表示する</translation>
     </message>
     <message>
         <source>Save or discard your edits first.</source>
@@ -6165,6 +6420,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because the policy does not name its service: %1</source>
         <translation>ポリシーにサービスが指定されていないためスキップ: %1</translation>
     </message>
+    <message>
+        <source>Reason for the change: %1</source>
+        <translation>変更の理由: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
@@ -6202,11 +6461,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::SaveWatch</name>
+    <message>
+        <source>Your change of %1 was saved only on a node that is cut off or down</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 の変更は、切り離されたか停止したノードにのみ保存されました</translation>
+    </message>
+    <message>
+        <source>Your change of %1 was overwritten by a write that had not seen it</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 の変更が、それを認識していない書き込みによって上書きされました</translation>
+    </message>
+    <message>
+        <source>The console has kept your edit.</source>
+        <translation>コンソールは編集内容を保持しています。</translation>
+    </message>
+    <message>
+        <source>Apply Again…</source>
+        <extracomment>Button: reviews a change again that has not reached the cluster.</extracomment>
+        <translation>再適用…</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SearchPage</name>
     <message>
         <source>&amp;Stop</source>
         <extracomment>Button: stops a search.</extracomment>
-        <translation>中止(&amp;S)</translation>
+        <translation>停止(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Search</source>
@@ -6505,7 +6786,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
-        <translation>削除</translation>
+        <translation>取り除く</translation>
     </message>
 </context>
 <context>
@@ -7363,11 +7644,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>%2 個中 %1 個が正常</translation>
     </message>
     <message>
-        <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
-        <translation>直前に %1 が変更されました。</translation>
-    </message>
-    <message>
         <source>Review that change, and undo it if it is the cause.</source>
         <translation>その変更を確認し、原因であれば元に戻してください。</translation>
     </message>
@@ -7764,6 +8040,49 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Restore that version from the history, or acknowledge this entry.</source>
         <translation>履歴からそのバージョンを復元するか、この項目を確認済みにしてください。</translation>
     </message>
+    <message>
+        <source>Start it, or hand its vote over to another node.</source>
+        <translation>起動するか、投票権を別のノードに引き継いでください。</translation>
+    </message>
+    <message>
+        <source>The node is running, but cut off.</source>
+        <translation>ノードは稼働中ですが、切り離されています。</translation>
+    </message>
+    <message>
+        <source>The node is running and sees a majority, but the connected node cannot reach it.</source>
+        <translation>ノードは稼働中で過半数と通信できていますが、接続中のノードからは到達できません。</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between the nodes.</source>
+        <translation>ノード間のネットワークとファイアウォールを確認してください。</translation>
+    </message>
+    <message>
+        <source>Site %1 has no live instance.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>サイト %1 には稼働中のインスタンスがありません。</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>次のサイトには稼働中のインスタンスがありません: %1。</translation>
+    </message>
+    <message>
+        <source>Check the machines there, and their connection to the nodes.</source>
+        <translation>現地のマシンと、ノードへの接続を確認してください。</translation>
+    </message>
+    <message>
+        <source>site lost</source>
+        <extracomment>State of a service that has no live instance in a site, such as a data centre.</extracomment>
+        <translation>サイト停止</translation>
+    </message>
+    <message>
+        <source>A change of %1 may be the cause.</source>
+        <extracomment>%1: path of an application. %2: a text such as &quot;just now&quot; or &quot;3 min ago&quot;.</extracomment>
+        <translation>%1 の変更が原因の可能性があります。</translation>
+    </message>
+    <message>
+        <source>%1 was changed %2.</source>
+        <translation>%1 が変更されました (%2)。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>
@@ -7784,7 +8103,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>Show</source>
-        <translation>表示</translation>
+        <translation>表示する</translation>
     </message>
     <message>
         <source>From File…</source>
@@ -7802,11 +8121,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
-        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
-        <translation>アプリケーションは /app/名前、サービスは /srv/名前 と入力してください。</translation>
-    </message>
-    <message>
         <source>There is no application %1 yet: the web-hook waits for it.</source>
         <translation>アプリケーション %1 はまだありません: Web フックは作成されるのを待ちます。</translation>
     </message>
@@ -7818,6 +8132,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Watches</source>
         <extracomment>Label of a field: the application or service that a web-hook watches.</extracomment>
         <translation>監視対象(&amp;W)</translation>
+    </message>
+    <message>
+        <source>A web-hook for a prefix needs release 0.6.0 on all nodes. Upgrade them, or enter one application.</source>
+        <translation>プレフィックスの Web フックには、すべてのノードでリリース 0.6.0 が必要です。ノードをアップグレードするか、アプリケーションを 1 つ入力してください。</translation>
+    </message>
+    <message>
+        <source>Enter /app/NAME for an application, /app/PREFIX* for several, or /srv/NAME for a service.</source>
+        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME and PREFIX may be translated.</extracomment>
+        <translation>アプリケーションは /app/名前、複数なら /app/プレフィックス*、サービスは /srv/名前 と入力してください。</translation>
     </message>
 </context>
 <context>
@@ -7843,6 +8166,20 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TileList</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <extracomment>The last tile stands for the nodes or applications that have no tile of their own.</extracomment>
+        <translation>
+            <numerusform>ほか %Ln 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>すべて表示</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TimePlot</name>
     <message>
         <source>Nothing measured yet</source>
@@ -7863,6 +8200,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restore…</source>
         <translation>復元…</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <extracomment>Title of a tab: the changes and rollouts of an application.</extracomment>
+        <translation>履歴</translation>
     </message>
 </context>
 <context>
@@ -8294,9 +8636,94 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>運用を停止</translation>
     </message>
     <message>
-        <source>Proposed by %1</source>
-        <extracomment>%1: name of a user.</extracomment>
-        <translation>%1 が提案</translation>
+        <source>after %1</source>
+        <extracomment>When a proposal was rejected. Only the time of the proposal is known, which is %1.</extracomment>
+        <translation>%1 以降</translation>
+    </message>
+    <message>
+        <source>Proposed by %1 on %2</source>
+        <extracomment>%1: name of a user. %2: a date and a time.</extracomment>
+        <translation>%1 が %2 に提案</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionPair</name>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>A fact about a file or a secret, such as &quot;Line breaks: CRLF&quot;.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>ファイルは空です。</translation>
+    </message>
+    <message>
+        <source>%1 (added)</source>
+        <extracomment>%1: path of a file in a folder.</extracomment>
+        <translation>%1 (追加)</translation>
+    </message>
+    <message>
+        <source>%1 (changed)</source>
+        <translation>%1 (変更)</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1 (削除)</translation>
+    </message>
+    <message>
+        <source>Patch for %1: %2</source>
+        <extracomment>%1: name of a host or a label. %2: such as &quot;site.conf (changed)&quot;.</extracomment>
+        <translation>%1 向けのパッチ: %2</translation>
+    </message>
+    <message>
+        <source>The patch removes this file.</source>
+        <translation>パッチはこのファイルを削除します。</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>%1 のパッチの表記</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret. A filter, such as &quot;url&quot;, escapes its value.</extracomment>
+        <translation>シークレット %1 のバージョン</translation>
+    </message>
+    <message>
+        <source>Filter for the secret %1</source>
+        <translation>シークレット %1 のフィルター</translation>
+    </message>
+    <message>
+        <source>Values that differ from the file</source>
+        <translation>ファイルと一致しない値</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>ファイルの文字コード</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>末尾の改行</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>改行コード</translation>
+    </message>
+    <message>
+        <source>Format of the file</source>
+        <translation>ファイルの形式</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>あり</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>Other fields of the document</source>
+        <translation>ドキュメントのほかのフィールド</translation>
     </message>
 </context>
 <context>
@@ -8380,7 +8807,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;Connections…</source>
-        <translation>接続(&amp;C)…</translation>
+        <translation>接続一覧(&amp;C)…</translation>
     </message>
     <message>
         <source>&amp;Disconnect</source>
@@ -8462,10 +8889,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::WriteNotice</name>
     <message>
-        <source>The node that has stored the change is cut off from the majority.</source>
-        <translation>変更を保存したノードは過半数から切り離されています。</translation>
-    </message>
-    <message>
         <source>The node has accepted the change alone, without the leader.</source>
         <translation>ノードはリーダーを介さず、単独で変更を受け付けました。</translation>
     </message>
@@ -8476,6 +8899,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The node has accepted the change</source>
         <translation>ノードは変更を受け付けました</translation>
+    </message>
+    <message>
+        <source>Saved only on a node that is cut off</source>
+        <translation>切り離されたノードにのみ保存されました</translation>
     </message>
 </context>
 </TS>

@@ -393,6 +393,23 @@
         <source>&amp;Copy and Close</source>
         <translation>&amp;Kopiera och stäng</translation>
     </message>
+    <message>
+        <source>The file was not saved: %1. Try again, or copy the token.</source>
+        <extracomment>%1: the reason.</extracomment>
+        <translation>Filen sparades inte: %1. Försök igen eller kopiera token.</translation>
+    </message>
+    <message>
+        <source>Only you can read the saved file. Use it with this command:</source>
+        <translation>Bara du kan läsa den sparade filen. Använd den med det här kommandot:</translation>
+    </message>
+    <message>
+        <source>The file has no CA, so clients must already trust the nodes.</source>
+        <translation>Filen har ingen CA, så klienterna måste redan lita på noderna.</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Context File…</source>
+        <translation>&amp;Spara som kontextfil…</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -518,6 +535,14 @@
         <source>Applications appear as soon as a node can be reached.</source>
         <translation>Applikationer visas så snart en nod svarar.</translation>
     </message>
+    <message>
+        <source>Only Failing</source>
+        <translation>Endast de som misslyckas</translation>
+    </message>
+    <message>
+        <source>No application is known to be failing</source>
+        <translation>Det är inte känt att någon applikation misslyckas</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ApplicationModel</name>
@@ -530,6 +555,18 @@
         <source>Updated</source>
         <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>Uppdaterad</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanser</translation>
+    </message>
+    <message>
+        <source>How many instances serve with the application.</source>
+        <translation>Hur många instanser som är i drift med applikationen.</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
     </message>
 </context>
 <context>
@@ -670,18 +707,6 @@
         <translation>Hela resursen</translation>
     </message>
     <message>
-        <source>Encoding of the file</source>
-        <translation>Filens teckenkodning</translation>
-    </message>
-    <message>
-        <source>Line break at the end</source>
-        <translation>Radbrytning i slutet</translation>
-    </message>
-    <message>
-        <source>Line breaks</source>
-        <translation>Radbrytningar</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>Fil</translation>
     </message>
@@ -758,15 +783,6 @@
         <translation>Hemligheternas versioner</translation>
     </message>
     <message>
-        <source>Version of the secret %1</source>
-        <extracomment>%1: name of a secret.</extracomment>
-        <translation>Version av hemligheten %1</translation>
-    </message>
-    <message>
-        <source>Encoding of the secret %1</source>
-        <translation>Kodning av hemligheten %1</translation>
-    </message>
-    <message>
         <source>%1 (not in the configuration)</source>
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1 (inte i konfigurationen)</translation>
@@ -774,11 +790,6 @@
     <message>
         <source>Spelling of the patches</source>
         <translation>Patcharnas skrivsätt</translation>
-    </message>
-    <message>
-        <source>Spelling of the patch for %1</source>
-        <extracomment>%1: name of a host or a label.</extracomment>
-        <translation>Skrivsätt i patchen för %1</translation>
     </message>
 </context>
 <context>
@@ -913,10 +924,6 @@
         <translation>&amp;Ångra…</translation>
     </message>
     <message>
-        <source>Undoes the selected changes. Shows the differences before anything is sent.</source>
-        <translation>Ångrar de valda ändringarna. Visar skillnaderna innan något skickas.</translation>
-    </message>
-    <message>
         <source>E&amp;xport…</source>
         <translation>E&amp;xportera…</translation>
     </message>
@@ -961,6 +968,26 @@
     <message>
         <source>Lists what was different at an earlier time, and lets you restore it</source>
         <translation>Visar vad som var annorlunda vid en tidigare tidpunkt och kan återställa det</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) selected</source>
+        <translation>
+            <numerusform>%Ln ändring vald</numerusform>
+            <numerusform>%Ln ändringar valda</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A change on another node has overwritten this one.</source>
+        <translation>En ändring på en annan nod har skrivit över den här.</translation>
+    </message>
+    <message>
+        <source>Apply &amp;Again…</source>
+        <extracomment>Button: repeats a change that another one has overwritten.</extracomment>
+        <translation>T&amp;illämpa igen…</translation>
+    </message>
+    <message>
+        <source>Undoes the selected changes, and keeps the later ones. Shows the differences before anything is sent.</source>
+        <translation>Ångrar de valda ändringarna och behåller de senare. Visar skillnaderna innan något skickas.</translation>
     </message>
 </context>
 <context>
@@ -1053,6 +1080,20 @@
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Frånkopplad. Så här var det för %1 sedan.</translation>
+    </message>
+    <message>
+        <source>Suspicion: %1</source>
+        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
+        <translation>Misstanke: %1</translation>
+    </message>
+    <message>
+        <source>Compared: %1</source>
+        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
+        <translation>Jämförd: %1</translation>
+    </message>
+    <message>
+        <source>Clock offset: %1</source>
+        <translation>Klockavvikelse: %1</translation>
     </message>
 </context>
 <context>
@@ -1526,7 +1567,7 @@
     <message>
         <source>&amp;Remove</source>
         <extracomment>Button: removes a connection from the list.</extracomment>
-        <translation>&amp;Ta bort</translation>
+        <translation>A&amp;vlägsna</translation>
     </message>
     <message>
         <source>&amp;Name</source>
@@ -1721,6 +1762,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the connection, such as Production</source>
         <translation>Anslutningens namn, till exempel Produktion</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyLinkAction</name>
+    <message>
+        <source>The link was copied: %1</source>
+        <translation>Länken kopierades: %1</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <extracomment>Copies the address of what the console shows, for a web browser.</extracomment>
+        <translation>Kopiera länk</translation>
     </message>
 </context>
 <context>
@@ -1943,7 +1996,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Duration</source>
         <extracomment>Title of a column: how long a delivery took.</extracomment>
-        <translation>Tid</translation>
+        <translation>Varaktighet</translation>
     </message>
     <message>
         <source>Cause</source>
@@ -2087,10 +2140,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln oförändrade rader</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Other fields of the document</source>
-        <translation>Andra fält i dokumentet</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -2189,19 +2238,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nu</translation>
     </message>
     <message>
-        <source>Your last edit for “%1” in %2 was not kept</source>
-        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
-        <translation>Din senaste redigering för ”%1” i %2 behölls inte</translation>
-    </message>
-    <message>
-        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
-        <translation>Den kunde inte göras om till en patch. Kontrollera i utkastet vad du skrev före felet.</translation>
-    </message>
-    <message>
-        <source>Copy the text</source>
-        <translation>Kopiera texten</translation>
-    </message>
-    <message>
         <source>It is not known whether %1 was saved</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>Det är okänt om %1 sparades</translation>
@@ -2263,10 +2299,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Resursen togs bort på annat håll</translation>
     </message>
     <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>Det du ser här är allt som är kvar av den.</translation>
-    </message>
-    <message>
         <source>Create again…</source>
         <translation>Skapa igen…</translation>
     </message>
@@ -2298,6 +2330,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Retry</source>
         <translation>Försök igen</translation>
+    </message>
+    <message>
+        <source>You can create it again with the text that you see here.</source>
+        <translation>Du kan skapa den igen med texten som visas här.</translation>
     </message>
 </context>
 <context>
@@ -2404,6 +2440,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
         <translation>Det här är en kontextfil. Välj ”Importera en kontextfil” i menyn Arkiv.</translation>
     </message>
+    <message>
+        <source>This is a folder. Store it with “nesoi put /app/NAME/config FOLDER”. You can then edit its files here.</source>
+        <translation>Det här är en mapp. Spara den med ”nesoi put /app/NAMN/config MAPP”. Sedan kan du redigera dess filer här.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::FindBar</name>
@@ -2482,6 +2522,90 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::FolderEditor</name>
+    <message>
+        <source>Files</source>
+        <translation>Filer</translation>
+    </message>
+    <message>
+        <source>Add File…</source>
+        <translation>Lägg till fil…</translation>
+    </message>
+    <message>
+        <source>Rename File…</source>
+        <translation>Byt namn på fil…</translation>
+    </message>
+    <message>
+        <source>Remove File</source>
+        <translation>Ta bort fil</translation>
+    </message>
+    <message>
+        <source>%1 •</source>
+        <translation>%1 •</translation>
+    </message>
+    <message>
+        <source>%1, edited</source>
+        <translation>%1, redigerad</translation>
+    </message>
+    <message>
+        <source>New File</source>
+        <translation>Ny fil</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>Byt namn på %1</translation>
+    </message>
+    <message>
+        <source>The path in the folder, such as sites/shop.conf</source>
+        <translation>Sökvägen i mappen, till exempel sites/shop.conf</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>“%1” already exists. Choose another name.</source>
+        <translation>”%1” finns redan. Välj ett annat namn.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HandOverDialog</name>
+    <message>
+        <source>Hand over the vote of %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Lämna över rösten från %1?</translation>
+    </message>
+    <message>
+        <source>New voter</source>
+        <translation>Ny röstande nod</translation>
+    </message>
+    <message>
+        <source>The other voters keep their votes. Checking that they are running takes a few seconds.</source>
+        <translation>De andra röstande behåller sina röster. Det tar några sekunder att kontrollera att de körs.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote</source>
+        <translation>&amp;Lämna över rösten</translation>
+    </message>
+    <message>
+        <source>All running nodes have a vote already. Add a node first.</source>
+        <translation>Alla noder som körs har redan en röst. Lägg först till en nod.</translation>
+    </message>
+    <message>
+        <source>The voters have changed meanwhile. Close this dialog, and check them.</source>
+        <translation>De röstande har ändrats under tiden. Stäng dialogrutan och kontrollera dem.</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because %1 is silent. Check that it is running.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Inget ändrades, eftersom %1 är tyst. Kontrollera att noden körs.</translation>
+    </message>
+    <message>
+        <source>The handover has begun. It is complete once no outgoing voter is listed.</source>
+        <translation>Överlämningen har börjat. Den är klar när ingen avgående röstande visas.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -2527,6 +2651,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>En chatt får meddelanden för människor. Dess adress är en hemlighet, så bara början visas igen.</translation>
+    </message>
+    <message>
+        <source>End each message with a link to the web page</source>
+        <extracomment>Check box of a web-hook for a chat.</extracomment>
+        <translation>Avsluta varje meddelande med en länk till webbsidan</translation>
+    </message>
+    <message>
+        <source>The nodes need the option --public-url for this.</source>
+        <translation>För detta behöver noderna flaggan --public-url.</translation>
     </message>
 </context>
 <context>
@@ -3206,17 +3339,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ingen</translation>
     </message>
     <message>
-        <source>Refused the stored version. %1</source>
-        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
-        <translation>Avvisade den sparade versionen. %1</translation>
-    </message>
-    <message>
         <source>Its file is current, but its program was not restarted or signalled.</source>
         <translation>Dess fil är aktuell, men dess program har varken startats om eller fått någon signal.</translation>
     </message>
     <message>
         <source>Its token may not read the application.</source>
         <translation>Dess token får inte läsa applikationen.</translation>
+    </message>
+    <message>
+        <source>It is still reading the application.</source>
+        <extracomment>These say why an instance has no configuration.</extracomment>
+        <translation>Den läser fortfarande applikationen.</translation>
+    </message>
+    <message>
+        <source>The application does not exist.</source>
+        <translation>Applikationen finns inte.</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret.</source>
+        <translation>Den kan inte hämta en hemlighet.</translation>
     </message>
 </context>
 <context>
@@ -3283,16 +3424,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Återställ fungerande version…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
-        <translation>Skillnad</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
-        <translation>Tidslinje</translation>
-    </message>
-    <message>
         <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
         <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
         <translation>I tur och ordning: %L1 färdiga, %L2 testar, %L3 väntar</translation>
@@ -3305,6 +3436,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No instance is registered. Start one with: %1</source>
         <extracomment>%1: a command.</extracomment>
         <translation>Ingen instans är registrerad. Starta en med: %1</translation>
+    </message>
+    <message>
+        <source>Hurry…</source>
+        <extracomment>Button: gives a change to all instances at once, instead of one after the other.</extracomment>
+        <translation>Påskynda…</translation>
+    </message>
+    <message>
+        <source>See the Overview for more.</source>
+        <extracomment>After the worst problem of an application. “Overview” is a page.</extracomment>
+        <translation>Mer finns i Översikt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln site(s) without a live instance: %1.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>
+            <numerusform>%Ln plats har ingen levande instans: %1.</numerusform>
+            <numerusform>%Ln platser har ingen levande instans: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hide Difference</source>
+        <extracomment>Button: shows or hides how two versions of a configuration differ.</extracomment>
+        <translation>Dölj skillnad</translation>
+    </message>
+    <message>
+        <source>Show Difference</source>
+        <translation>Visa skillnad</translation>
+    </message>
+    <message>
+        <source>This version has failed on its canaries. If it is bad, the whole service will fail.</source>
+        <translation>Den här versionen har misslyckats på sina canary-instanser. Om den är felaktig slutar hela tjänsten att fungera.</translation>
     </message>
 </context>
 <context>
@@ -3506,46 +3668,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 needs a token</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 kräver en token</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MemberCard</name>
-    <message>
-        <source>Id</source>
-        <extracomment>Of a member: 16 hexadecimal digits</extracomment>
-        <translation>Id</translation>
-    </message>
-    <message>
-        <source>Clock offset</source>
-        <translation>Klockavvikelse</translation>
-    </message>
-    <message>
-        <source>Generation</source>
-        <extracomment>Of a member: number of its starts</extracomment>
-        <translation>Generation</translation>
-    </message>
-    <message>
-        <source>Gossip heartbeat</source>
-        <translation>Gossip-hjärtslag</translation>
-    </message>
-    <message>
-        <source>Priority</source>
-        <extracomment>Of a member: used for the election of a leader</extracomment>
-        <translation>Prioritet</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>Version</translation>
-    </message>
-    <message>
-        <source>Compared</source>
-        <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
-        <translation>Jämförd</translation>
-    </message>
-    <message>
-        <source>Suspicion</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Misstanke</translation>
     </message>
 </context>
 <context>
@@ -3788,6 +3910,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1 to %3 are numbers of nodes.</extracomment>
         <translation>Aktiva röstande noder: %L1 av %L2. En majoritet kräver %L3.</translation>
     </message>
+    <message>
+        <source>in a minority</source>
+        <extracomment>State of a member of the cluster: it reaches no majority of the members</extracomment>
+        <translation>i minoritet</translation>
+    </message>
+    <message>
+        <source>running, but cut off</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but reaches no majority of the members</extracomment>
+        <translation>körs men avskuren</translation>
+    </message>
+    <message>
+        <source>running, but out of reach</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but not to the connected node</extracomment>
+        <translation>körs men onåbar</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3818,19 +3955,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>&amp;Ta bort från klustret…</translation>
     </message>
     <message>
-        <source>Table</source>
-        <extracomment>Title of a tab with a table of the nodes.</extracomment>
-        <translation>Tabell</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Title of a tab with a map of the nodes.</extracomment>
-        <translation>Karta</translation>
-    </message>
-    <message>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>&amp;Jämför med den här noden</translation>
+    </message>
+    <message>
+        <source>Only an administrator with a writable connection can hand over the vote.</source>
+        <translation>Bara en administratör med en skrivbar anslutning kan lämna över rösten.</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote…</source>
+        <translation>&amp;Lämna över rösten…</translation>
     </message>
 </context>
 <context>
@@ -4113,13 +4248,98 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>It is not known whether the warning was acknowledged</source>
         <translation>Det är okänt om varningen kvitterades</translation>
     </message>
+    <message>
+        <source>no site</source>
+        <translation>ingen plats</translation>
+    </message>
+    <message>
+        <source>others</source>
+        <extracomment>Stands for the remaining sites of an application.</extracomment>
+        <translation>övriga</translation>
+    </message>
+    <message numerus="yes">
+        <source>%L1 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>%L1 av %Ln instans frisk</numerusform>
+            <numerusform>%L1 av %Ln instanser friska</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>Kommandot kopierades.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Kopiera kommandot</translation>
+    </message>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Spara en konfiguration</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Släpp en konfigurationsfil på det här fönstret, eller välj en.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Välj en fil…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Registrera en tjänst</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Lägg till dess första värd här, eller låt ditt program registrera sig självt.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>Ny tjänst…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Importera befintliga data</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Läs in en export från ett annat Nesoi-kluster.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importera…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Noder</translation>
+    </message>
+    <message>
+        <source>Running applications</source>
+        <translation>Applikationer som körs</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>Okänt hälsoläge och okänd version i drift</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>Noden är för gammal för att lista instanser. Uppgradera den till version 0.5.0 eller senare.</translation>
+    </message>
+    <message>
+        <source>No application has instances. They appear here when you start them with “nesoi run --srv”.</source>
+        <translation>Ingen applikation har instanser. De visas här när du startar dem med ”nesoi run --srv”.</translation>
+    </message>
+    <message>
+        <source>No instance is in service</source>
+        <translation>Ingen instans är i drift</translation>
+    </message>
+    <message>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1, såvitt känt</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
-    <message>
-        <source>Overridden for %1</source>
-        <translation>Åsidosatt för %1</translation>
-    </message>
     <message>
         <source>All instances</source>
         <translation>Alla instanser</translation>
@@ -4603,6 +4823,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
         <translation>Policyn ”%1” förbjuder otestade ändringar. Starta en instans som kan prova ändringen.</translation>
     </message>
+    <message>
+        <source>A restart budget applies, so the instances will take turns. To give them the change at once, tick “Emergency”.</source>
+        <translation>En omstartsbudget gäller, så instanserna turas om. Markera ”Nödfall” för att ge dem ändringen direkt.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanRun</name>
@@ -4884,6 +5108,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>This returns to the last version that worked, and undoes all later changes.</source>
         <translation>Detta återgår till den senaste versionen som fungerade och ångrar alla senare ändringar.</translation>
+    </message>
+    <message>
+        <source>This change does not fit the stored version. Edit that version instead.</source>
+        <translation>Ändringen passar inte den sparade versionen. Redigera den versionen i stället.</translation>
+    </message>
+    <message>
+        <source>A later change has also changed %1. Undo that change first.</source>
+        <translation>En senare ändring har också ändrat %1. Ångra den ändringen först.</translation>
+    </message>
+    <message>
+        <source>Apply the change of %1 again</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Tillämpa ändringen av %1 igen</translation>
+    </message>
+    <message>
+        <source>Another change has also changed %1. Use “Merge…” on the page “Changes”.</source>
+        <translation>En annan ändring har också ändrat %1. Använd ”Sammanfoga…” på sidan ”Ändringar”.</translation>
     </message>
 </context>
 <context>
@@ -5483,6 +5724,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compare With Another Application…</source>
         <translation>Jämför med en annan applikation…</translation>
     </message>
+    <message>
+        <source>An export leaves out the web-hooks for a prefix. Only a backup keeps them.</source>
+        <translation>En export utelämnar webbhookar för ett prefix. Bara en säkerhetskopia behåller dem.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ResourceCommands</name>
@@ -5937,11 +6182,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Abort the rollout of %1</source>
-        <translation>Avbryt utrullningen av %1</translation>
+        <translation>Stoppa utrullningen av %1</translation>
     </message>
     <message>
         <source>Abort Rollout</source>
-        <translation>Avbryt utrullning</translation>
+        <translation>Stoppa utrullning</translation>
     </message>
     <message>
         <source>Only the instances that are trying the change are rolled back. The application stays as it is.</source>
@@ -5975,6 +6220,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>The proposal ends, and its author sees your reason.</source>
         <translation>Förslaget avslutas och förslagsställaren ser din anledning.</translation>
+    </message>
+    <message>
+        <source>Hurry the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Påskynda ändringen av %1</translation>
+    </message>
+    <message>
+        <source>Give It to All Now</source>
+        <translation>Ge den till alla nu</translation>
+    </message>
+    <message>
+        <source>All instances get the stored version at once, so the service may be interrupted. This is an emergency write.</source>
+        <translation>Alla instanser får den sparade versionen samtidigt, så tjänsten kan avbrytas. Detta är en nödskrivning.</translation>
+    </message>
+    <message>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>Resursen har ändrats under tiden.</translation>
     </message>
 </context>
 <context>
@@ -6075,7 +6337,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Aborted in step %1 of %2</source>
-        <translation>Avbruten i steg %1 av %2</translation>
+        <translation>Stoppad i steg %1 av %2</translation>
     </message>
     <message>
         <source>Superseded in step %1 of %2</source>
@@ -6107,10 +6369,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Startad av %1, %2.</translation>
     </message>
     <message>
-        <source>Reason: %1</source>
-        <translation>Anledning: %1</translation>
-    </message>
-    <message>
         <source>Roll Out…</source>
         <extracomment>Gives the edited configuration to the instances, step by step.</extracomment>
         <translation>Rulla ut…</translation>
@@ -6126,7 +6384,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Abort…</source>
-        <translation>Avbryt…</translation>
+        <translation>Stoppa utrullning…</translation>
     </message>
     <message>
         <source>Undo…</source>
@@ -6248,6 +6506,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because the policy does not name its service: %1</source>
         <translation>Hoppas över (policyn nämner inte tjänsten): %1</translation>
     </message>
+    <message>
+        <source>Reason for the change: %1</source>
+        <translation>Anledning till ändringen: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
@@ -6282,6 +6544,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Stored (%1)</source>
         <translation>Sparad (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SaveWatch</name>
+    <message>
+        <source>Your change of %1 was saved only on a node that is cut off or down</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Din ändring av %1 sparades bara på en nod som är avskuren eller nere</translation>
+    </message>
+    <message>
+        <source>Your change of %1 was overwritten by a write that had not seen it</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Din ändring av %1 skrevs över av en skrivning som inte kände till den</translation>
+    </message>
+    <message>
+        <source>The console has kept your edit.</source>
+        <translation>Konsolen har behållit din redigering.</translation>
+    </message>
+    <message>
+        <source>Apply Again…</source>
+        <extracomment>Button: reviews a change again that has not reached the cluster.</extracomment>
+        <translation>Tillämpa igen…</translation>
     </message>
 </context>
 <context>
@@ -6592,7 +6876,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
-        <translation>Ta bort</translation>
+        <translation>Avlägsna</translation>
     </message>
 </context>
 <context>
@@ -7461,11 +7745,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>%1 av %2 friska</translation>
     </message>
     <message>
-        <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
-        <translation>Strax innan ändrades %1.</translation>
-    </message>
-    <message>
         <source>Review that change, and undo it if it is the cause.</source>
         <translation>Granska ändringen och ångra den om den är orsaken.</translation>
     </message>
@@ -7868,6 +8147,49 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Restore that version from the history, or acknowledge this entry.</source>
         <translation>Återställ den versionen från historiken, eller kvittera posten.</translation>
     </message>
+    <message>
+        <source>Start it, or hand its vote over to another node.</source>
+        <translation>Starta den eller lämna över dess röst till en annan nod.</translation>
+    </message>
+    <message>
+        <source>The node is running, but cut off.</source>
+        <translation>Noden körs men är avskuren.</translation>
+    </message>
+    <message>
+        <source>The node is running and sees a majority, but the connected node cannot reach it.</source>
+        <translation>Noden körs och ser en majoritet, men den anslutna noden når den inte.</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between the nodes.</source>
+        <translation>Kontrollera nätverket och brandväggarna mellan noderna.</translation>
+    </message>
+    <message>
+        <source>Site %1 has no live instance.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>Platsen %1 har ingen aktiv instans.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>Dessa platser har ingen aktiv instans: %1.</translation>
+    </message>
+    <message>
+        <source>Check the machines there, and their connection to the nodes.</source>
+        <translation>Kontrollera datorerna där och deras anslutning till noderna.</translation>
+    </message>
+    <message>
+        <source>site lost</source>
+        <extracomment>State of a service that has no live instance in a site, such as a data centre.</extracomment>
+        <translation>plats förlorad</translation>
+    </message>
+    <message>
+        <source>A change of %1 may be the cause.</source>
+        <extracomment>%1: path of an application. %2: a text such as &quot;just now&quot; or &quot;3 min ago&quot;.</extracomment>
+        <translation>En ändring av %1 kan vara orsaken.</translation>
+    </message>
+    <message>
+        <source>%1 was changed %2.</source>
+        <translation>%1 ändrades %2.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>
@@ -7906,11 +8228,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
-        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
-        <translation>Skriv /app/NAMN för en applikation eller /srv/NAMN för en tjänst.</translation>
-    </message>
-    <message>
         <source>There is no application %1 yet: the web-hook waits for it.</source>
         <translation>Det finns ingen applikation %1 ännu: webbhooken väntar på den.</translation>
     </message>
@@ -7922,6 +8239,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Watches</source>
         <extracomment>Label of a field: the application or service that a web-hook watches.</extracomment>
         <translation>&amp;Bevakar</translation>
+    </message>
+    <message>
+        <source>A web-hook for a prefix needs release 0.6.0 on all nodes. Upgrade them, or enter one application.</source>
+        <translation>En webbhook för ett prefix kräver utgåva 0.6.0 på alla noder. Uppgradera dem eller ange en enda applikation.</translation>
+    </message>
+    <message>
+        <source>Enter /app/NAME for an application, /app/PREFIX* for several, or /srv/NAME for a service.</source>
+        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME and PREFIX may be translated.</extracomment>
+        <translation>Skriv /app/NAMN för en applikation, /app/PREFIX* för flera eller /srv/NAMN för en tjänst.</translation>
     </message>
 </context>
 <context>
@@ -7947,6 +8273,21 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TileList</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <extracomment>The last tile stands for the nodes or applications that have no tile of their own.</extracomment>
+        <translation>
+            <numerusform>och %Ln till</numerusform>
+            <numerusform>och %Ln till</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>Visa alla</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TimePlot</name>
     <message>
         <source>Nothing measured yet</source>
@@ -7967,6 +8308,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restore…</source>
         <translation>Återställ…</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <extracomment>Title of a tab: the changes and rollouts of an application.</extracomment>
+        <translation>Historik</translation>
     </message>
 </context>
 <context>
@@ -8406,9 +8752,94 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>tagen ur drift</translation>
     </message>
     <message>
-        <source>Proposed by %1</source>
-        <extracomment>%1: name of a user.</extracomment>
-        <translation>Föreslagen av %1</translation>
+        <source>after %1</source>
+        <extracomment>When a proposal was rejected. Only the time of the proposal is known, which is %1.</extracomment>
+        <translation>efter %1</translation>
+    </message>
+    <message>
+        <source>Proposed by %1 on %2</source>
+        <extracomment>%1: name of a user. %2: a date and a time.</extracomment>
+        <translation>Föreslagen av %1 %2</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionPair</name>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>A fact about a file or a secret, such as &quot;Line breaks: CRLF&quot;.</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>Filen är tom.</translation>
+    </message>
+    <message>
+        <source>%1 (added)</source>
+        <extracomment>%1: path of a file in a folder.</extracomment>
+        <translation>%1 (tillagd)</translation>
+    </message>
+    <message>
+        <source>%1 (changed)</source>
+        <translation>%1 (ändrad)</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1 (borttagen)</translation>
+    </message>
+    <message>
+        <source>Patch for %1: %2</source>
+        <extracomment>%1: name of a host or a label. %2: such as &quot;site.conf (changed)&quot;.</extracomment>
+        <translation>Patch för %1: %2</translation>
+    </message>
+    <message>
+        <source>The patch removes this file.</source>
+        <translation>Patchen tar bort den här filen.</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Skrivsätt i patchen för %1</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret. A filter, such as &quot;url&quot;, escapes its value.</extracomment>
+        <translation>Version av hemligheten %1</translation>
+    </message>
+    <message>
+        <source>Filter for the secret %1</source>
+        <translation>Filter för hemligheten %1</translation>
+    </message>
+    <message>
+        <source>Values that differ from the file</source>
+        <translation>Värden som skiljer sig från filen</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>Filens teckenkodning</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>Radbrytning i slutet</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>Radbrytningar</translation>
+    </message>
+    <message>
+        <source>Format of the file</source>
+        <translation>Filens format</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>ja</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>nej</translation>
+    </message>
+    <message>
+        <source>Other fields of the document</source>
+        <translation>Andra fält i dokumentet</translation>
     </message>
 </context>
 <context>
@@ -8479,7 +8910,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;View</source>
-        <translation>&amp;Visa</translation>
+        <translation>&amp;Vy</translation>
     </message>
     <message>
         <source>&amp;Go</source>
@@ -8574,10 +9005,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::WriteNotice</name>
     <message>
-        <source>The node that has stored the change is cut off from the majority.</source>
-        <translation>Noden som har sparat ändringen är avskuren från majoriteten.</translation>
-    </message>
-    <message>
         <source>The node has accepted the change alone, without the leader.</source>
         <translation>Noden har godtagit ändringen på egen hand, utan ledaren.</translation>
     </message>
@@ -8588,6 +9015,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The node has accepted the change</source>
         <translation>Noden har godtagit ändringen</translation>
+    </message>
+    <message>
+        <source>Saved only on a node that is cut off</source>
+        <translation>Sparat bara på en avskuren nod</translation>
     </message>
 </context>
 </TS>

@@ -392,6 +392,23 @@
         <source>&amp;Copy and Close</source>
         <translation>复制并关闭(&amp;C)</translation>
     </message>
+    <message>
+        <source>The file was not saved: %1. Try again, or copy the token.</source>
+        <extracomment>%1: the reason.</extracomment>
+        <translation>文件未保存：%1。请重试，或复制令牌。</translation>
+    </message>
+    <message>
+        <source>Only you can read the saved file. Use it with this command:</source>
+        <translation>只有您可以读取保存的文件。请通过以下命令使用它：</translation>
+    </message>
+    <message>
+        <source>The file has no CA, so clients must already trust the nodes.</source>
+        <translation>文件中没有 CA，因此客户端必须已信任这些节点。</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Context File…</source>
+        <translation>另存为上下文文件(&amp;S)…</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -512,6 +529,14 @@
         <source>Applications appear as soon as a node can be reached.</source>
         <translation>一有节点响应，应用就会显示出来。</translation>
     </message>
+    <message>
+        <source>Only Failing</source>
+        <translation>仅显示失败的</translation>
+    </message>
+    <message>
+        <source>No application is known to be failing</source>
+        <translation>没有已知失败的应用</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ApplicationModel</name>
@@ -524,6 +549,18 @@
         <source>Updated</source>
         <extracomment>Title of a column: when it was last changed.</extracomment>
         <translation>更新时间</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>How many instances serve with the application.</source>
+        <translation>使用该应用提供服务的实例数量。</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
     </message>
 </context>
 <context>
@@ -662,18 +699,6 @@
         <translation>整个资源</translation>
     </message>
     <message>
-        <source>Encoding of the file</source>
-        <translation>文件编码</translation>
-    </message>
-    <message>
-        <source>Line break at the end</source>
-        <translation>末尾的换行符</translation>
-    </message>
-    <message>
-        <source>Line breaks</source>
-        <translation>换行符</translation>
-    </message>
-    <message>
         <source>File</source>
         <translation>文件</translation>
     </message>
@@ -750,15 +775,6 @@
         <translation>密钥版本</translation>
     </message>
     <message>
-        <source>Version of the secret %1</source>
-        <extracomment>%1: name of a secret.</extracomment>
-        <translation>密钥 %1 的版本</translation>
-    </message>
-    <message>
-        <source>Encoding of the secret %1</source>
-        <translation>密钥 %1 的编码</translation>
-    </message>
-    <message>
         <source>%1 (not in the configuration)</source>
         <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
         <translation>%1（不在配置中）</translation>
@@ -766,11 +782,6 @@
     <message>
         <source>Spelling of the patches</source>
         <translation>补丁的写法</translation>
-    </message>
-    <message>
-        <source>Spelling of the patch for %1</source>
-        <extracomment>%1: name of a host or a label.</extracomment>
-        <translation>%1 的补丁的写法</translation>
     </message>
 </context>
 <context>
@@ -904,10 +915,6 @@
         <translation>撤销(&amp;U)…</translation>
     </message>
     <message>
-        <source>Undoes the selected changes. Shows the differences before anything is sent.</source>
-        <translation>撤销所选更改。发送前先显示差异。</translation>
-    </message>
-    <message>
         <source>E&amp;xport…</source>
         <translation>导出(&amp;X)…</translation>
     </message>
@@ -952,6 +959,25 @@
     <message>
         <source>Lists what was different at an earlier time, and lets you restore it</source>
         <translation>列出较早时间点的不同之处，并可将其恢复</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) selected</source>
+        <translation>
+            <numerusform>已选择 %Ln 处更改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A change on another node has overwritten this one.</source>
+        <translation>另一个节点上的更改覆盖了此更改。</translation>
+    </message>
+    <message>
+        <source>Apply &amp;Again…</source>
+        <extracomment>Button: repeats a change that another one has overwritten.</extracomment>
+        <translation>重新应用(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Undoes the selected changes, and keeps the later ones. Shows the differences before anything is sent.</source>
+        <translation>撤销所选更改，并保留之后的更改。发送前先显示差异。</translation>
     </message>
 </context>
 <context>
@@ -1043,6 +1069,20 @@
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>离线。这是 %1前的状态。</translation>
+    </message>
+    <message>
+        <source>Suspicion: %1</source>
+        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
+        <translation>可疑度：%1</translation>
+    </message>
+    <message>
+        <source>Compared: %1</source>
+        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
+        <translation>比较：%1</translation>
+    </message>
+    <message>
+        <source>Clock offset: %1</source>
+        <translation>时钟偏差：%1</translation>
     </message>
 </context>
 <context>
@@ -1497,7 +1537,7 @@
     </message>
     <message>
         <source>Connections</source>
-        <translation>连接</translation>
+        <translation>连接管理</translation>
     </message>
     <message>
         <source>Saved connections</source>
@@ -1704,6 +1744,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the connection, such as Production</source>
         <translation>连接名称，如“生产环境”</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyLinkAction</name>
+    <message>
+        <source>The link was copied: %1</source>
+        <translation>已复制链接：%1</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <extracomment>Copies the address of what the console shows, for a web browser.</extracomment>
+        <translation>复制链接</translation>
     </message>
 </context>
 <context>
@@ -2066,10 +2118,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln 行未更改</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Other fields of the document</source>
-        <translation>文档的其他字段</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::DocumentEditor</name>
@@ -2168,19 +2216,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>现在</translation>
     </message>
     <message>
-        <source>Your last edit for “%1” in %2 was not kept</source>
-        <extracomment>%1: a label of instances. %2: path of an application.</extracomment>
-        <translation>您在 %2 中对“%1”的最后一次编辑未被保留</translation>
-    </message>
-    <message>
-        <source>It could not become a patch. Check the draft for what you typed before the error.</source>
-        <translation>它无法转换为补丁。请在草稿中检查您在出错前输入的内容。</translation>
-    </message>
-    <message>
-        <source>Copy the text</source>
-        <translation>复制文本</translation>
-    </message>
-    <message>
         <source>It is not known whether %1 was saved</source>
         <extracomment>%1: path of a resource.</extracomment>
         <translation>无法确定 %1 是否已保存</translation>
@@ -2242,10 +2277,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>此资源已在别处删除</translation>
     </message>
     <message>
-        <source>What you see here is all that is left of it.</source>
-        <translation>它只剩下您在这里看到的内容。</translation>
-    </message>
-    <message>
         <source>Create again…</source>
         <translation>重新创建…</translation>
     </message>
@@ -2277,6 +2308,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Retry</source>
         <translation>重试</translation>
+    </message>
+    <message>
+        <source>You can create it again with the text that you see here.</source>
+        <translation>可以用此处显示的文本重新创建它。</translation>
     </message>
 </context>
 <context>
@@ -2381,6 +2416,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
         <translation>这是上下文文件。请在文件菜单中选择“导入上下文文件”。</translation>
     </message>
+    <message>
+        <source>This is a folder. Store it with “nesoi put /app/NAME/config FOLDER”. You can then edit its files here.</source>
+        <translation>这是一个文件夹。请使用“nesoi put /app/NAME/config FOLDER”保存它，之后即可在此编辑其中的文件。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::FindBar</name>
@@ -2458,6 +2497,90 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::FolderEditor</name>
+    <message>
+        <source>Files</source>
+        <translation>文件列表</translation>
+    </message>
+    <message>
+        <source>Add File…</source>
+        <translation>添加文件…</translation>
+    </message>
+    <message>
+        <source>Rename File…</source>
+        <translation>重命名文件…</translation>
+    </message>
+    <message>
+        <source>Remove File</source>
+        <translation>移除文件</translation>
+    </message>
+    <message>
+        <source>%1 •</source>
+        <translation>%1 •</translation>
+    </message>
+    <message>
+        <source>%1, edited</source>
+        <translation>%1，已编辑</translation>
+    </message>
+    <message>
+        <source>New File</source>
+        <translation>新建文件</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>重命名 %1</translation>
+    </message>
+    <message>
+        <source>The path in the folder, such as sites/shop.conf</source>
+        <translation>文件夹中的路径，例如 sites/shop.conf</translation>
+    </message>
+    <message>
+        <source>OK</source>
+        <translation>确定</translation>
+    </message>
+    <message>
+        <source>“%1” already exists. Choose another name.</source>
+        <translation>“%1”已存在。请选择其他名称。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::HandOverDialog</name>
+    <message>
+        <source>Hand over the vote of %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>移交 %1 的投票权？</translation>
+    </message>
+    <message>
+        <source>New voter</source>
+        <translation>新的投票节点</translation>
+    </message>
+    <message>
+        <source>The other voters keep their votes. Checking that they are running takes a few seconds.</source>
+        <translation>其他投票节点保留投票权。检查它们是否在运行需要几秒钟。</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote</source>
+        <translation>移交投票权(&amp;H)</translation>
+    </message>
+    <message>
+        <source>All running nodes have a vote already. Add a node first.</source>
+        <translation>所有运行中的节点都已有投票权。请先添加节点。</translation>
+    </message>
+    <message>
+        <source>The voters have changed meanwhile. Close this dialog, and check them.</source>
+        <translation>投票节点在此期间已更改。请关闭此对话框并检查。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed, because %1 is silent. Check that it is running.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>%1 没有响应，因此未做任何更改。请检查它是否在运行。</translation>
+    </message>
+    <message>
+        <source>The handover has begun. It is complete once no outgoing voter is listed.</source>
+        <translation>移交已开始。列表中不再有即将卸任的投票节点时即告完成。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -2503,6 +2626,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>A chat service gets human-readable messages. Its address is a secret, so only the beginning is shown after you save.</source>
         <translation>聊天工具会收到供人阅读的消息。其地址属于密钥，因此之后只显示开头部分。</translation>
+    </message>
+    <message>
+        <source>End each message with a link to the web page</source>
+        <extracomment>Check box of a web-hook for a chat.</extracomment>
+        <translation>在每条消息末尾附上网页链接</translation>
+    </message>
+    <message>
+        <source>The nodes need the option --public-url for this.</source>
+        <translation>为此，节点需要选项 --public-url。</translation>
     </message>
 </context>
 <context>
@@ -3178,17 +3310,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>无</translation>
     </message>
     <message>
-        <source>Refused the stored version. %1</source>
-        <extracomment>About an instance. %1: a sentence that says why.</extracomment>
-        <translation>拒绝了已保存的版本。%1</translation>
-    </message>
-    <message>
         <source>Its file is current, but its program was not restarted or signalled.</source>
         <translation>其文件是最新的，但其程序未重启，也未收到信号。</translation>
     </message>
     <message>
         <source>Its token may not read the application.</source>
         <translation>其令牌无权读取该应用。</translation>
+    </message>
+    <message>
+        <source>It is still reading the application.</source>
+        <extracomment>These say why an instance has no configuration.</extracomment>
+        <translation>它仍在读取该应用。</translation>
+    </message>
+    <message>
+        <source>The application does not exist.</source>
+        <translation>该应用不存在。</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret.</source>
+        <translation>它无法获取某个密钥。</translation>
     </message>
 </context>
 <context>
@@ -3251,16 +3391,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>恢复正常版本…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <extracomment>Button: shows how two versions of a configuration differ.</extracomment>
-        <translation>差异</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <extracomment>Button: shows the changes and rollouts of an application.</extracomment>
-        <translation>时间线</translation>
-    </message>
-    <message>
         <source>Taking turns: %L1 done, %L2 trying, %L3 waiting</source>
         <extracomment>Instances get a change one after the other. %1, %2 and %3: their numbers.</extracomment>
         <translation>轮流进行：%L1 个已完成，%L2 个试用中，%L3 个等待中</translation>
@@ -3273,6 +3403,36 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No instance is registered. Start one with: %1</source>
         <extracomment>%1: a command.</extracomment>
         <translation>没有已注册的实例。请用以下命令启动：%1</translation>
+    </message>
+    <message>
+        <source>Hurry…</source>
+        <extracomment>Button: gives a change to all instances at once, instead of one after the other.</extracomment>
+        <translation>加急…</translation>
+    </message>
+    <message>
+        <source>See the Overview for more.</source>
+        <extracomment>After the worst problem of an application. “Overview” is a page.</extracomment>
+        <translation>更多信息请参见“概览”。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln site(s) without a live instance: %1.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>
+            <numerusform>%Ln 个站点没有存活的实例：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hide Difference</source>
+        <extracomment>Button: shows or hides how two versions of a configuration differ.</extracomment>
+        <translation>隐藏差异</translation>
+    </message>
+    <message>
+        <source>Show Difference</source>
+        <translation>显示差异</translation>
+    </message>
+    <message>
+        <source>This version has failed on its canaries. If it is bad, the whole service will fail.</source>
+        <translation>此版本已在金丝雀实例上失败。如果它确有问题，整个服务都会发生故障。</translation>
     </message>
 </context>
 <context>
@@ -3473,46 +3633,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 needs a token</source>
         <extracomment>%1 is a connection&apos;s name or an address.</extracomment>
         <translation>%1 需要令牌</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::MemberCard</name>
-    <message>
-        <source>Id</source>
-        <extracomment>Of a member: 16 hexadecimal digits</extracomment>
-        <translation>标识</translation>
-    </message>
-    <message>
-        <source>Clock offset</source>
-        <translation>时钟偏差</translation>
-    </message>
-    <message>
-        <source>Generation</source>
-        <extracomment>Of a member: number of its starts</extracomment>
-        <translation>代次</translation>
-    </message>
-    <message>
-        <source>Gossip heartbeat</source>
-        <translation>Gossip 心跳</translation>
-    </message>
-    <message>
-        <source>Priority</source>
-        <extracomment>Of a member: used for the election of a leader</extracomment>
-        <translation>优先级</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>版本</translation>
-    </message>
-    <message>
-        <source>Compared</source>
-        <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
-        <translation>比较</translation>
-    </message>
-    <message>
-        <source>Suspicion</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>可疑度</translation>
     </message>
 </context>
 <context>
@@ -3746,6 +3866,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1 to %3 are numbers of nodes.</extracomment>
         <translation>存活的投票节点：%L2 个中的 %L1 个。达到多数需要 %L3 个。</translation>
     </message>
+    <message>
+        <source>in a minority</source>
+        <extracomment>State of a member of the cluster: it reaches no majority of the members</extracomment>
+        <translation>处于少数</translation>
+    </message>
+    <message>
+        <source>running, but cut off</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but reaches no majority of the members</extracomment>
+        <translation>运行中，但已失联</translation>
+    </message>
+    <message>
+        <source>running, but out of reach</source>
+        <extracomment>State of a member of the cluster: it responds to the console, but not to the connected node</extracomment>
+        <translation>运行中，但无法访问</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MembersPage</name>
@@ -3776,19 +3911,17 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>从集群中移除(&amp;R)…</translation>
     </message>
     <message>
-        <source>Table</source>
-        <extracomment>Title of a tab with a table of the nodes.</extracomment>
-        <translation>表格</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Title of a tab with a map of the nodes.</extracomment>
-        <translation>拓扑图</translation>
-    </message>
-    <message>
         <source>Co&amp;mpare With This Node</source>
         <extracomment>Compares the data of the selected node with that of the node to which the console is connected.</extracomment>
         <translation>与此节点比较(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Only an administrator with a writable connection can hand over the vote.</source>
+        <translation>只有使用可写连接的管理员才能移交投票权。</translation>
+    </message>
+    <message>
+        <source>&amp;Hand Over Vote…</source>
+        <translation>移交投票权(&amp;H)…</translation>
     </message>
 </context>
 <context>
@@ -4062,13 +4195,97 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>It is not known whether the warning was acknowledged</source>
         <translation>无法确定该警告是否已确认</translation>
     </message>
+    <message>
+        <source>no site</source>
+        <translation>无站点</translation>
+    </message>
+    <message>
+        <source>others</source>
+        <extracomment>Stands for the remaining sites of an application.</extracomment>
+        <translation>其他</translation>
+    </message>
+    <message numerus="yes">
+        <source>%L1 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>%Ln 个实例中 %L1 个正常</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>已复制命令。</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Store a configuration</source>
+        <translation>保存配置</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>将配置文件拖放到此窗口，或选择一个文件。</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>注册服务</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>在此添加它的第一个主机，或让您的程序自行注册。</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>新建服务…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>导入现有数据</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>导入另一个 Nesoi 集群的导出文件。</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>导入…</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Running applications</source>
+        <translation>运行中的应用</translation>
+    </message>
+    <message>
+        <source>Health and running version unknown</source>
+        <translation>健康状况和运行的版本未知</translation>
+    </message>
+    <message>
+        <source>This node is too old to list instances. Upgrade it to release 0.5.0 or later.</source>
+        <translation>此节点版本过旧，无法列出实例。请将其升级到 0.5.0 或更高版本。</translation>
+    </message>
+    <message>
+        <source>No application has instances. They appear here when you start them with “nesoi run --srv”.</source>
+        <translation>没有应用拥有实例。用“nesoi run --srv”启动实例后，它们会显示在这里。</translation>
+    </message>
+    <message>
+        <source>No instance is in service</source>
+        <translation>没有启用中的实例</translation>
+    </message>
+    <message>
+        <source>%1, as far as known</source>
+        <extracomment>%1: such as &quot;2 of 3 instances healthy&quot;.</extracomment>
+        <translation>%1（据目前所知）</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PatchBar</name>
-    <message>
-        <source>Overridden for %1</source>
-        <translation>已针对 %1 覆盖</translation>
-    </message>
     <message>
         <source>All instances</source>
         <translation>所有实例</translation>
@@ -4536,6 +4753,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
         <translation>策略“%1”禁止未经测试的更改。请启动一个可以试用该更改的实例。</translation>
     </message>
+    <message>
+        <source>A restart budget applies, so the instances will take turns. To give them the change at once, tick “Emergency”.</source>
+        <translation>由于有重启预算，实例将轮流切换。要让它们立即获得更改，请勾选“紧急”。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanRun</name>
@@ -4806,6 +5027,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This returns to the last version that worked, and undoes all later changes.</source>
         <translation>这将回到最后一个正常工作的版本，并撤销之后的所有更改。</translation>
     </message>
+    <message>
+        <source>This change does not fit the stored version. Edit that version instead.</source>
+        <translation>此更改不适用于已保存的版本。请改为编辑该版本。</translation>
+    </message>
+    <message>
+        <source>A later change has also changed %1. Undo that change first.</source>
+        <translation>之后的更改也更改了 %1。请先撤销那次更改。</translation>
+    </message>
+    <message>
+        <source>Apply the change of %1 again</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>重新应用 %1 的更改</translation>
+    </message>
+    <message>
+        <source>Another change has also changed %1. Use “Merge…” on the page “Changes”.</source>
+        <translation>另一处更改也更改了 %1。请使用“更改”页面上的“合并…”。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -5051,7 +5289,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Rollouts</source>
-        <translation>灰度发布</translation>
+        <translation>须灰度发布</translation>
     </message>
     <message>
         <source>The other policies have not been read, so it is not known whether protection is lost.</source>
@@ -5401,6 +5639,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Compare With Another Application…</source>
         <translation>与其他应用比较…</translation>
+    </message>
+    <message>
+        <source>An export leaves out the web-hooks for a prefix. Only a backup keeps them.</source>
+        <translation>导出不包含针对前缀的网络钩子。只有备份会保留它们。</translation>
     </message>
 </context>
 <context>
@@ -5895,6 +6137,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The proposal ends, and its author sees your reason.</source>
         <translation>提议将结束，提议者会看到您的原因。</translation>
     </message>
+    <message>
+        <source>Hurry the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>加急 %1 的更改</translation>
+    </message>
+    <message>
+        <source>Give It to All Now</source>
+        <translation>立即应用到全部实例</translation>
+    </message>
+    <message>
+        <source>All instances get the stored version at once, so the service may be interrupted. This is an emergency write.</source>
+        <translation>所有实例将同时获得已保存的版本，因此服务可能中断。这是一次紧急写入。</translation>
+    </message>
+    <message>
+        <source>This resource has been changed in the meantime.</source>
+        <translation>此后此资源又被更改过。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutStepBars</name>
@@ -6022,10 +6281,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Started by %1, %2.</source>
         <extracomment>About a rollout. %1: name of a token, or an address; %2: date and time.</extracomment>
         <translation>由 %1 于 %2 发起。</translation>
-    </message>
-    <message>
-        <source>Reason: %1</source>
-        <translation>原因：%1</translation>
     </message>
     <message>
         <source>Roll Out…</source>
@@ -6165,6 +6420,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because the policy does not name its service: %1</source>
         <translation>因策略未指定其服务而跳过：%1</translation>
     </message>
+    <message>
+        <source>Reason for the change: %1</source>
+        <translation>更改原因：%1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>
@@ -6199,6 +6458,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Stored (%1)</source>
         <translation>已保存（%1）</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SaveWatch</name>
+    <message>
+        <source>Your change of %1 was saved only on a node that is cut off or down</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>对 %1 的更改只保存在一个已失联或已宕机的节点上</translation>
+    </message>
+    <message>
+        <source>Your change of %1 was overwritten by a write that had not seen it</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>对 %1 的更改被另一次不知晓它的写入覆盖了</translation>
+    </message>
+    <message>
+        <source>The console has kept your edit.</source>
+        <translation>控制台已保留此次编辑。</translation>
+    </message>
+    <message>
+        <source>Apply Again…</source>
+        <extracomment>Button: reviews a change again that has not reached the cluster.</extracomment>
+        <translation>重新应用…</translation>
     </message>
 </context>
 <context>
@@ -7363,11 +7644,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>%2 个中 %1 个正常</translation>
     </message>
     <message>
-        <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
-        <translation>此前不久，%1 被更改。</translation>
-    </message>
-    <message>
         <source>Review that change, and undo it if it is the cause.</source>
         <translation>请检查该更改，如果是它导致的，请撤销。</translation>
     </message>
@@ -7764,6 +8040,49 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Restore that version from the history, or acknowledge this entry.</source>
         <translation>请从历史记录中恢复该版本，或确认此条目。</translation>
     </message>
+    <message>
+        <source>Start it, or hand its vote over to another node.</source>
+        <translation>请启动它，或将其投票权移交给其他节点。</translation>
+    </message>
+    <message>
+        <source>The node is running, but cut off.</source>
+        <translation>节点正在运行，但已失去联系。</translation>
+    </message>
+    <message>
+        <source>The node is running and sees a majority, but the connected node cannot reach it.</source>
+        <translation>节点正在运行且能联系到多数节点，但当前连接的节点无法访问它。</translation>
+    </message>
+    <message>
+        <source>Check the network and the firewalls between the nodes.</source>
+        <translation>请检查节点之间的网络和防火墙。</translation>
+    </message>
+    <message>
+        <source>Site %1 has no live instance.</source>
+        <extracomment>%1: names of sites, such as data centres.</extracomment>
+        <translation>站点 %1 没有存活的实例。</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>这些站点没有存活的实例：%1。</translation>
+    </message>
+    <message>
+        <source>Check the machines there, and their connection to the nodes.</source>
+        <translation>请检查那里的机器及其与节点的连接。</translation>
+    </message>
+    <message>
+        <source>site lost</source>
+        <extracomment>State of a service that has no live instance in a site, such as a data centre.</extracomment>
+        <translation>站点失联</translation>
+    </message>
+    <message>
+        <source>A change of %1 may be the cause.</source>
+        <extracomment>%1: path of an application. %2: a text such as &quot;just now&quot; or &quot;3 min ago&quot;.</extracomment>
+        <translation>原因可能是 %1 的某次更改。</translation>
+    </message>
+    <message>
+        <source>%1 was changed %2.</source>
+        <translation>%1 被更改（%2）。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>
@@ -7802,11 +8121,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::SubjectField</name>
     <message>
-        <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
-        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME may be translated.</extracomment>
-        <translation>应用请写 /app/名称，服务请写 /srv/名称。</translation>
-    </message>
-    <message>
         <source>There is no application %1 yet: the web-hook waits for it.</source>
         <translation>应用 %1 尚不存在：网络钩子会等待它出现。</translation>
     </message>
@@ -7818,6 +8132,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Watches</source>
         <extracomment>Label of a field: the application or service that a web-hook watches.</extracomment>
         <translation>监视对象(&amp;W)</translation>
+    </message>
+    <message>
+        <source>A web-hook for a prefix needs release 0.6.0 on all nodes. Upgrade them, or enter one application.</source>
+        <translation>针对前缀的网络钩子要求所有节点均为 0.6.0 版。请升级节点，或输入单个应用。</translation>
+    </message>
+    <message>
+        <source>Enter /app/NAME for an application, /app/PREFIX* for several, or /srv/NAME for a service.</source>
+        <extracomment>Keep &quot;/app/&quot; and &quot;/srv/&quot; as they are. NAME and PREFIX may be translated.</extracomment>
+        <translation>应用请写 /app/名称，多个应用请写 /app/前缀*，服务请写 /srv/名称。</translation>
     </message>
 </context>
 <context>
@@ -7843,6 +8166,20 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TileList</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <extracomment>The last tile stands for the nodes or applications that have no tile of their own.</extracomment>
+        <translation>
+            <numerusform>还有 %Ln 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>显示全部</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TimePlot</name>
     <message>
         <source>Nothing measured yet</source>
@@ -7863,6 +8200,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Restore…</source>
         <translation>恢复…</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <extracomment>Title of a tab: the changes and rollouts of an application.</extracomment>
+        <translation>历史记录</translation>
     </message>
 </context>
 <context>
@@ -8294,9 +8636,94 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>已停用</translation>
     </message>
     <message>
-        <source>Proposed by %1</source>
-        <extracomment>%1: name of a user.</extracomment>
-        <translation>由 %1 提议</translation>
+        <source>after %1</source>
+        <extracomment>When a proposal was rejected. Only the time of the proposal is known, which is %1.</extracomment>
+        <translation>%1 之后</translation>
+    </message>
+    <message>
+        <source>Proposed by %1 on %2</source>
+        <extracomment>%1: name of a user. %2: a date and a time.</extracomment>
+        <translation>由 %1 于 %2 提议</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionPair</name>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>A fact about a file or a secret, such as &quot;Line breaks: CRLF&quot;.</extracomment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>The file is empty.</source>
+        <translation>文件为空。</translation>
+    </message>
+    <message>
+        <source>%1 (added)</source>
+        <extracomment>%1: path of a file in a folder.</extracomment>
+        <translation>%1（已添加）</translation>
+    </message>
+    <message>
+        <source>%1 (changed)</source>
+        <translation>%1（已更改）</translation>
+    </message>
+    <message>
+        <source>%1 (removed)</source>
+        <translation>%1（已移除）</translation>
+    </message>
+    <message>
+        <source>Patch for %1: %2</source>
+        <extracomment>%1: name of a host or a label. %2: such as &quot;site.conf (changed)&quot;.</extracomment>
+        <translation>用于 %1 的补丁：%2</translation>
+    </message>
+    <message>
+        <source>The patch removes this file.</source>
+        <translation>补丁会移除此文件。</translation>
+    </message>
+    <message>
+        <source>Spelling of the patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>%1 的补丁的写法</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret. A filter, such as &quot;url&quot;, escapes its value.</extracomment>
+        <translation>密钥 %1 的版本</translation>
+    </message>
+    <message>
+        <source>Filter for the secret %1</source>
+        <translation>密钥 %1 的过滤器</translation>
+    </message>
+    <message>
+        <source>Values that differ from the file</source>
+        <translation>与文件不一致的值</translation>
+    </message>
+    <message>
+        <source>Encoding of the file</source>
+        <translation>文件编码</translation>
+    </message>
+    <message>
+        <source>Line break at the end</source>
+        <translation>末尾的换行符</translation>
+    </message>
+    <message>
+        <source>Line breaks</source>
+        <translation>换行符</translation>
+    </message>
+    <message>
+        <source>Format of the file</source>
+        <translation>文件格式</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>Other fields of the document</source>
+        <translation>文档的其他字段</translation>
     </message>
 </context>
 <context>
@@ -8380,7 +8807,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>&amp;Connections…</source>
-        <translation>连接(&amp;C)…</translation>
+        <translation>连接管理(&amp;C)…</translation>
     </message>
     <message>
         <source>&amp;Disconnect</source>
@@ -8462,10 +8889,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::WriteNotice</name>
     <message>
-        <source>The node that has stored the change is cut off from the majority.</source>
-        <translation>保存此更改的节点已与多数节点失去联系。</translation>
-    </message>
-    <message>
         <source>The node has accepted the change alone, without the leader.</source>
         <translation>节点未经领导者，独自接受了此更改。</translation>
     </message>
@@ -8476,6 +8899,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The node has accepted the change</source>
         <translation>节点已接受更改</translation>
+    </message>
+    <message>
+        <source>Saved only on a node that is cut off</source>
+        <translation>只保存在一个已失联的节点上</translation>
     </message>
 </context>
 </TS>
