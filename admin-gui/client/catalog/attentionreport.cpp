@@ -44,7 +44,7 @@ AttentionEntry parseAttentionEntry(const QJsonObject &object, const OwnDetails &
                          .details = object["details"_L1].toObject()};
     if (const QString severity = object["severity"_L1].toString(); severity == "critical"_L1)
         entry.severity = AttentionEntry::Severity::Critical;
-    else if (severity == "info"_L1 && entry.type != StatusType::ChangeOverwritten) // Somebody has lost an edit.
+    else if (severity == "info"_L1 && entry.type != StatusType::ChangeOverwritten) // A user has lost an edit.
         entry.severity = AttentionEntry::Severity::Info;
     const QJsonObject further = own.value(entry.path);
     for (auto detail = further.begin(); detail != further.end(); ++detail)

@@ -5,6 +5,7 @@
 
 #include "client/catalog/rowparser.h"
 #include "client/transport/timeparser.h"
+#include "common/api/rollouts/rolloutwaves.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -43,6 +44,12 @@ InstanceRow InstanceRow::parse(const QJsonObject &object, const QByteArray &appl
         row.reasons << condition.toString();
     row.reasons.removeAll(QString());
     return row;
+}
+
+QString InstanceRow::siteIn(const WaveLabels &waves) const
+{
+    return waves.entries.empty() ? QString::fromUtf8(labels.value(0))
+                                 : QString::fromStdString(waves.siteOf(labels).label);
 }
 
 } // namespace nesoi

@@ -18,6 +18,8 @@ class QJsonObject;
 namespace nesoi
 {
 
+struct WaveLabels;
+
 /// An instance of one application, as GET /instances lists it. A state or a status of a later release is nothing.
 struct InstanceRow {
     QString name{}; ///< Such as "shop/web1".
@@ -46,6 +48,7 @@ struct InstanceRow {
     {
         return state != InstanceState::Stopped && !isOutOfService && (isTrusted || !serves());
     }
+    [[nodiscard]] QString siteIn(const WaveLabels &waves) const; ///< Without waves, this is its first label.
     /// Returns whether it has exited or expired. It then runs no version, whatever it has last reported.
     [[nodiscard]] bool isDead() const
     {

@@ -57,14 +57,13 @@ int rankOfProblem(const AttentionProblem &problem)
     return problem.isProblem() && !problem.isOneOf({TokenExpiring, CertificateExpiring, MixedReleases}) ? 4 : 5;
 }
 
-/// Returns the sites in which instances have failed, and none is left. Without waves, the first label is the site.
+/// Returns the sites in which instances have failed, and none is left.
 QStringList findLostSites(const QList<InstanceRow> &instances, const WaveLabels &waves)
 {
     using enum InstanceState;
     QMap<QString, bool> isLost;
     for (const InstanceRow &row : instances) {
-        const QString site = waves.entries.empty() ? QString::fromUtf8(row.labels.value(0))
-                                                   : QString::fromStdString(waves.siteOf(row.labels).label);
+        const QString site = row.siteIn(waves);
         const bool hasFailed
             = row.state == Silent || row.state == Crashed || row.state == Unhealthy || row.state == TokenRefused;
         if (!site.isEmpty() && row.state != Stopped && !row.isOutOfService)

@@ -92,8 +92,7 @@ void InstanceModel::refresh()
         waves = WaveLabels::parse(asStd(policy->waves));
     QList<InstanceRow> fresh = report().instances;
     for (InstanceRow &row : fresh)
-        row.site = waves.entries.empty() ? QString::fromUtf8(row.labels.value(0))
-                                         : QString::fromStdString(waves.siteOf(row.labels).label);
+        row.site = row.siteIn(waves);
     std::ranges::sort(fresh, {}, &InstanceRow::key);
     m_rowsByName.clear();
     for (qsizetype row = 0; row < fresh.size(); ++row)

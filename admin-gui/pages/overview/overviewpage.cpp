@@ -57,14 +57,13 @@ Tile::Dot dotOfInstance(const InstanceRow &row)
     return row.hasConditions || !row.hasStoredVersion() ? Warning : Healthy;
 }
 
-/// Without waves, the first label of an instance stands for its site. Of many sites, only the worst ones stay apart.
+/// Of many sites, only the worst ones stay apart.
 QList<Tile::Site> groupBySite(const QList<InstanceRow> &instances, const WaveLabels &waves)
 {
     constexpr qsizetype maxSites = 3;
     QMap<QString, Tile::Site> byName;
     for (const InstanceRow &row : instances | std::views::filter(&InstanceRow::counts)) {
-        const QString name = waves.entries.empty() ? QString::fromUtf8(row.labels.value(0))
-                                                   : QString::fromStdString(waves.siteOf(row.labels).label);
+        const QString name = row.siteIn(waves);
         Tile::Site &site = byName[name];
         site.name = name;
         site.dots << dotOfInstance(row);
