@@ -224,7 +224,7 @@ bool Photographer::takeRollout()
     return isGood;
 }
 
-/// Shows instances in two sites that have refused the stored version.
+/// Shows instances in two sites: on the overview, and after they have refused the stored version.
 bool Photographer::takeInstances()
 {
     const quint16 port = m_fixture.nodeAddress(0).port;
@@ -239,6 +239,9 @@ bool Photographer::takeInstances()
             [&] { return jsonOf(rest.get("/status?path=/app/shop")).value(u"instances")[state].toInt() == 4; });
     };
     bool isGood = allAre(u"current");
+    show({pageId::overview});
+    QTest::qWait(settledMs); // The tiles read their instances.
+    isGood = take(u"overview"_s) && isGood;
     rest.put("/app/shop", QByteArray(good).replace(": 99", ": 2000"), "Nesoi-Reason: larger carts\r\n");
     isGood = isGood && allAre(u"refused");
     QTest::qWait(settledMs);
@@ -349,8 +352,6 @@ bool Photographer::takeAll(const QString &language, Appearance::Choice look)
 
     show({pageId::applications, u"/app/shop"_s});
     bool isGood = take(u"applications"_s) && takeEditing() && takeCreating() && takeRollout() && takeInstances();
-    show({pageId::overview});
-    isGood = take(u"overview"_s) && isGood;
     show({pageId::services, u"/srv/shop/web1"_s});
     isGood = take(u"services"_s) && isGood;
     show({pageId::webHooks, u"/app/till/web-hooks/tills"_s});
