@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-# The map of the cluster and plots. They only show values and do not use the network.
+# The map of the cluster. It only shows values and does not use the network.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp *.h)
 add_library(nesoi-console-charts STATIC ${sources})
 nesoi_target(nesoi-console-charts)

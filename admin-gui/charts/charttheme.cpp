@@ -98,8 +98,6 @@ ChartTheme ChartTheme::of(const QPalette &palette)
     theme.sea = mixed(theme.window, isDark ? QColor(0x10, 0x5a, 0x80) : QColor(0x6f, 0xb7, 0xdc), 0.16);
     theme.shallows = isDark ? QColor(0x5f, 0xc4, 0xd6) : QColor(0x2b, 0x9c, 0xb4);
     theme.panel = palette.color(QPalette::Base);
-    theme.border = mixed(theme.window, theme.text, 0.16);
-    theme.grid = mixed(theme.window, theme.text, 0.10);
     theme.mutedText = mixed(theme.text, theme.sea, 0.30);
     theme.link = mixed(theme.sea, isDark ? QColor(0x9a, 0xc7, 0xd6) : QColor(0x2c, 0x6d, 0x8a), 0.55);
     theme.accent = isDark ? QColor(0x7f, 0xb6, 0xff) : QColor(0x1c, 0x5f, 0xc4);

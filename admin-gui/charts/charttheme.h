@@ -12,16 +12,14 @@
 namespace nesoi
 {
 
-/// The colours of the map and the plots, for a light or a dark palette. Texts have a contrast of at least
+/// The colours of the map, for a light or a dark palette. Texts have a contrast of at least
 /// 4.5:1 to `sea`, `panel` and the window colour of the palette (WCAG AA). No information is shown by colour only.
 struct ChartTheme {
     bool isDark = false;
-    QColor window; ///< Background around map and plots.
+    QColor window; ///< Background around the map.
     QColor sea; ///< Background of the map.
     QColor shallows; ///< Water around islands. Drawn translucent.
-    QColor panel; ///< Background of cards.
-    QColor border; ///< Thin lines around panels.
-    QColor grid; ///< Grid lines of plots.
+    QColor panel; ///< Background of the labels of links.
     QColor text;
     QColor mutedText;
     QColor link; ///< Links between members without problems.

@@ -14,7 +14,7 @@
 namespace nesoi
 {
 
-/// Texts about members in the user's language. The map, plots and tables share them.
+/// Texts about members in the user's language. The map and the tables share them.
 class MemberTexts
 {
     Q_DECLARE_TR_FUNCTIONS(nesoi::MemberTexts)

@@ -197,6 +197,8 @@ private Q_SLOTS:
     void linksShowLaggingMembers();
     void inLargeClustersLabelsShowLaggingMembers();
     void unknownLagIsShown();
+    void memberLagsAfterAMinute();
+    void singleMemberDoesNotLag();
     void singleMemberDoesNotLagOnTheMap();
     void staleMapIsGrey();
 
@@ -435,6 +437,31 @@ void ClusterMapTest::unknownLagIsShown()
     QCOMPARE(linkTo(picture, idOf(2)).text, u"lag unknown"_s);
     QCOMPARE(MemberTexts::freshness(cluster.members[1], cluster.comparisonOf(cluster.members[1])), u"up to date"_s);
     QVERIFY(MemberTexts::sentence(cluster.members[2], cluster).endsWith(u"lag unknown"_s));
+}
+
+void ClusterMapTest::memberLagsAfterAMinute()
+{
+    ClusterStatus cluster = clusterOf(3);
+    cluster.members[1].comparedAgoS = 60;
+    QVERIFY(!cluster.mayLag(cluster.members[1]));
+    cluster.members[1].comparedAgoS = 60.1;
+    QVERIFY(cluster.mayLag(cluster.members[1]));
+    cluster.members[1].state = State::Left; // A member that has left does not have to compare.
+    QVERIFY(!cluster.mayLag(cluster.members[1]));
+}
+
+void ClusterMapTest::singleMemberDoesNotLag()
+{
+    ClusterStatus cluster = clusterOf(1);
+    cluster.members[0].comparedAgoS.reset();
+    QVERIFY(!cluster.mayLag(cluster.members[0]));
+
+    cluster = clusterOf(2);
+    cluster.members[0].comparedAgoS = 3600;
+    cluster.members[1].state = State::Left;
+    QVERIFY(!cluster.mayLag(cluster.members[0]));
+    cluster.members[1].state = State::Alive;
+    QVERIFY(cluster.mayLag(cluster.members[0]));
 }
 
 void ClusterMapTest::singleMemberDoesNotLagOnTheMap()

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "charts/plots/timeplot.h"
 #include "client/catalog/statuswatch.h"
 #include "client/jobs/resourcetexts.h"
 #include "consolefixture.h"
@@ -1012,9 +1011,8 @@ void TasksTest::approveAChangeAndSeeAMetricRollItBack()
     QVERIFY(user.click(u"approve"_s) && user.click(u"send"_s));
     QTRY_VERIFY(showsText(tab, u"Rolled back in step 1 of 2"_s));
     QVERIFY(showsText(tab, u"A metric exceeded its limit"_s) && showsText(tab, u"Approved by ann"_s));
-    const TimePlot &plot = *tab.findChild<TimePlot *>();
-    QTRY_COMPARE(plot.accessibleName(), u"error ratio: 0.4"_s);
-    QTRY_VERIFY(plot.isVisible() && plot.content().series.samples.size() >= 3);
+    QTRY_VERIFY(
+        showsText(tab, u"error ratio: latest value 0.4 · worst value 0.4 · upper limit 0.1 · above the limit"_s));
     QCOMPARE(user.clicks(), 2);
     QTRY_COMPARE(canary->file(), good);
     QCOMPARE(second.file(), good);

@@ -3,15 +3,11 @@
 
 #include "pages/applications/rolloutmetrics.h"
 
-#include "charts/plots/timeplot.h"
-#include "client/transport/timeparser.h"
 #include "common/api/rollouts/rolloutrecord.h"
-#include "shell/look/boxes.h"
 
-#include <QLocale>
+#include <QTextDocument>
 
 #include <algorithm>
-#include <cmath>
 
 namespace nesoi
 {
@@ -21,59 +17,65 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-void plotRolloutMetric(TimePlot &plot, const MetricGate &metric, const std::vector<RolloutReading> &readings,
-                       qint64 startedAt)
+struct MetricSummary {
+    QString text;
+    bool isViolated = false; ///< The latest value is outside the limit.
+};
+
+MetricSummary summarizeMetric(const MetricGate &metric, const std::vector<RolloutReading> &readings)
 {
-    // A negative limit is a lower bound with a negated query. The plot begins at 0, so it shows the original values.
-    const double sign = metric.limit < 0 ? -1 : 1;
-    const double limit = sign * metric.limit;
-    TimeSeries series{QString::fromUtf8(metric.name)};
-    QString title = series.name;
+    const RolloutReading *latest = nullptr;
+    std::optional<double> worst;
     for (const RolloutReading &reading : readings) {
-        const auto time = parseTime(toByteArray(reading.at));
-        if (!time || reading.name != asStd(metric.name)
-            || !qFuzzyCompare(toByteArray(reading.limit).toDouble(), metric.limit))
-            continue;
-        const Sample sample{*time / 1000, sign * reading.value.value_or(Sample().value)};
-        series.samples << sample;
-        title = series.name + u": "_s
-            + (sample.isKnown() ? QLocale().toString(sample.value) : QString::fromStdString(reading.problem));
+        // The metrics of the policy and of the rollout may have the same name.
+        if (reading.name == asStd(metric.name) && qFuzzyCompare(toByteArray(reading.limit).toDouble(), metric.limit)) {
+            latest = &reading;
+            worst = std::max(worst, reading.value);
+        }
     }
-    std::ranges::sort(series.samples, {}, &Sample::atMs);
-    TimePlot::Style style{.title = title, .threshold = limit};
-    style.minTop = limit > 0 ? std::min(limit * 1.25, style.maxTop) : 1;
-    style.decimals = std::clamp(2 - int(std::floor(std::log10(style.minTop))), 0, 9);
-    //: The limit of a metric. %1: a number.
-    style.thresholdText
-        = (sign < 0 ? RolloutMetrics::tr("at least %L1") : RolloutMetrics::tr("at most %L1")).arg(limit);
-    plot.setStyle(style);
-    constexpr qint64 minute = 60'000; // Twice the longest pause between the readings of a bake
-    const qint64 from = series.samples.value(0, {startedAt / 1000}).atMs;
-    const qint64 to = std::max(from + minute, series.samples.value(series.samples.size() - 1).atMs);
-    plot.setContent({.series = series, .fromMs = from, .toMs = to, .maxGapMs = minute});
-    plot.setToolTip(title + u'\n' + QString::fromUtf8(metric.query));
+    // A negative limit is a lower bound with a negated query. The user sees the original values.
+    const double sign = metric.limit < 0 ? -1 : 1;
+    QStringList facts;
+    if (latest == nullptr)
+        facts << RolloutMetrics::tr("not measured yet");
+    else if (latest->value)
+        facts << RolloutMetrics::tr("latest value %L1").arg(sign * *latest->value);
+    else
+        //: Of a metric. %1: English text that says why.
+        facts << RolloutMetrics::tr("no value (%1)").arg(QString::fromStdString(latest->problem));
+    if (worst)
+        facts << RolloutMetrics::tr("worst value %L1").arg(sign * *worst);
+    facts << (sign < 0 ? RolloutMetrics::tr("lower limit %L1") : RolloutMetrics::tr("upper limit %L1"))
+                 .arg(sign * metric.limit);
+    const bool isViolated = latest != nullptr && latest->value > metric.limit;
+    if (isViolated)
+        facts << (sign < 0 ? RolloutMetrics::tr("below the limit") : RolloutMetrics::tr("above the limit"));
+    return {QString::fromUtf8(metric.name) + u": "_s + facts.join(u" · "_s), isViolated};
 }
 
 } // namespace
 
 RolloutMetrics::RolloutMetrics(QWidget *parent)
-    : QWidget(parent)
+    : Label(Rank::Body, parent)
 {
-    // One is for the metric of the policy, and one for that of the rollout.
-    boxRow(8, {new TimePlot(this), new TimePlot(this)}, this);
-    setFixedHeight(8 * fontMetrics().height());
 }
 
 void RolloutMetrics::setReadings(const Rollout &rollout, const QByteArray &record)
 {
     const auto readings
         = RolloutReading::parseAll(asStd(record), asStd(rollout.version())).value_or(std::vector<RolloutReading>());
-    size_t index = 0;
-    for (TimePlot *plot : findChildren<TimePlot *>()) {
-        plot->setVisible(index < rollout.metrics.size());
-        if (index < rollout.metrics.size())
-            plotRolloutMetric(*plot, rollout.metrics[index++], readings, rollout.startedAt);
+    QStringList lines;
+    QStringList queries;
+    bool isViolated = false;
+    for (const MetricGate &metric : rollout.metrics) {
+        const MetricSummary summary = summarizeMetric(metric, readings);
+        lines << summary.text;
+        queries << QString::fromUtf8(metric.query);
+        isViolated = isViolated || summary.isViolated;
     }
+    setText(lines.join(u'\n'));
+    setRank(isViolated ? Rank::Warning : Rank::Body);
+    setToolTip(Qt::convertFromPlainText(queries.join(u'\n'), Qt::WhiteSpaceNormal));
 }
 
 } // namespace nesoi

@@ -4,14 +4,13 @@
 #pragma once
 
 #include "rollout/records/rollout.h"
-
-#include <QWidget>
+#include "shell/look/label.h"
 
 namespace nesoi
 {
 
-/// Plots the readings of each metric of a rollout against its limit.
-class RolloutMetrics : public QWidget
+/// Shows a line for each metric of a rollout: its latest and worst value, and its limit.
+class RolloutMetrics : public Label
 {
     Q_OBJECT
 

@@ -79,8 +79,7 @@ void RolloutView::createLayout()
     // "Promote" appears right after an approval, so it must not be in the place of "Approve".
     QBoxLayout *details = boxRow(8, {{m_details, 1}});
     details->addWidget(m_promote, 0, Qt::AlignTop);
-    QLayout *middle = boxRow(16, {{boxColumn(4, {m_steps, details}), 1}, {m_metrics, 1}});
-    boxColumn(4, {top, m_obstacle, m_failure, middle, m_risks}, this);
+    boxColumn(4, {top, m_obstacle, m_failure, m_steps, details, m_metrics, m_risks}, this);
     m_editor.addButton(m_startButton);
     m_editor.views().addConfiguration();
     m_hints->setContentsMargins(0, 8, 0, 8);

@@ -1,10 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Checks the speed limits of the console's client, catalog, plots and editor, and prints a Markdown table. The exit
+// Checks the speed limits of the console's client, catalog and editor, and prints a Markdown table. The exit
 // code is 1 if a limit is missed, and 2 if something could not be measured. README.md has the commands.
 
-#include "charts/plots/timeplot.h"
 #include "client/catalog/catalog.h"
 #include "client/catalog/statuswatch.h"
 #include "client/transport/clusterclient.h"
@@ -20,7 +19,6 @@
 
 #include <QApplication>
 #include <QElapsedTimer>
-#include <QMouseEvent>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -185,47 +183,6 @@ void measureLongPolling()
     report("a PUT until long polling reports it, ms", 1'000, measureChange(rest, changes));
 }
 
-void measurePlots()
-{
-    TimePlot::Content content{.fromMs = 1'795'000'000'000, .toMs = 1'795'000'600'000};
-    for (qint64 i = 0; i <= 600; ++i)
-        content.series.samples.append({content.fromMs + i * 1000, static_cast<double>(i * 7919 % 100)});
-    TimePlot plot;
-    plot.resize(1000, 200);
-    plot.setContent(content);
-    plot.show();
-    QCoreApplication::processEvents();
-    QImage image(plot.size(), QImage::Format_ARGB32_Premultiplied);
-    plot.render(&image);
-    const auto meanMs = [&](const std::function<void(int)> &change) {
-        constexpr int steps = 20;
-        const double before = threadMs();
-        for (int step = 1; step <= steps; ++step) {
-            change(step);
-            plot.render(&image);
-        }
-        return (threadMs() - before) / steps;
-    };
-    const auto update = [&](int /*step*/) { plot.setContent(content); };
-    const auto moveCrosshair = [&, corner = plot.scale().area.topLeft()](int step) {
-        const QPointF place = corner + QPointF(10.0 + step * 10, 20);
-        QMouseEvent move(QEvent::MouseMove, place, plot.mapToGlobal(place), Qt::NoButton, Qt::NoButton, {});
-        QCoreApplication::sendEvent(&plot, &move);
-    };
-    const QByteArray method = ", scale " + QByteArray::number(plot.devicePixelRatio()) + ", mean of 20, ms of CPU";
-    report("an update of a plot of 600 readings" + method, 250, meanMs(update));
-    report("a move of its crosshair" + method, 100, meanMs(moveCrosshair));
-}
-
-/// Measures the plots with lines that are two pixels wide. Some ways to draw them are then a hundred times slower.
-void measureHighDpiPlots()
-{
-    qputenv("QT_SCALE_FACTOR", "2"); // Qt reads it only at the start of a process.
-    const int code = QProcess::execute(QCoreApplication::applicationFilePath(), {u"--plots"_s});
-    require(code == 0 || code == 1, "The plots could not be measured at scale 2.");
-    exitCode = std::max(exitCode, code);
-}
-
 void measureLongLine()
 {
     QByteArray json = "{";
@@ -250,10 +207,6 @@ void measureLongLine()
 int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
-    if (QCoreApplication::arguments().contains(u"--plots"_s)) {
-        measurePlots();
-        return exitCode;
-    }
     std::printf("| | at most | measured |\n|---|---|---|\n");
     try {
         measureListing(); // Comes first, so that it cannot reuse freed memory.
@@ -263,8 +216,6 @@ int main(int argc, char **argv)
         report("failover if the entry node hangs, ms", 4'000, measureFailover(SIGSTOP));
         measureEvents();
         measureLongPolling();
-        measurePlots();
-        measureHighDpiPlots();
         measureLongLine();
         measureStatus(); // Comes last, because it changes the style and the timeouts of all clients.
     } catch (const std::runtime_error &error) {
