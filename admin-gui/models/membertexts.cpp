@@ -4,28 +4,27 @@
 #include "models/membertexts.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace nesoi
 {
 
 using namespace Qt::StringLiterals;
 
-QString MemberTexts::state(MemberStatus::State state, int members)
+QString MemberTexts::state(MemberStatus::State state)
 {
     switch (state) {
     case MemberStatus::State::Alive:
         //: State of a member of the cluster
-        return tr("alive", nullptr, members);
+        return tr("alive");
     case MemberStatus::State::Suspect:
         //: State of a member of the cluster: it has sent nothing for longer than usual
-        return tr("suspect", nullptr, members);
+        return tr("suspect");
     case MemberStatus::State::Dead:
         //: State of a member of the cluster
-        return tr("dead", nullptr, members);
+        return tr("dead");
     case MemberStatus::State::Left:
         //: State of a member of the cluster: it has shut down and left the cluster
-        return tr("left", nullptr, members);
+        return tr("left");
     case MemberStatus::State::InMinority:
         //: State of a member of the cluster: it reaches no majority of the members
         return tr("in a minority");
@@ -109,38 +108,6 @@ QString MemberTexts::freshness(const MemberStatus &member, Comparison comparison
     }
     //: Of a member of the cluster: it has all changes. Must be as short as possible.
     return tr("up to date");
-}
-
-QString MemberTexts::comparedAgo(std::optional<double> seconds, const QLocale &locale)
-{
-    if (!seconds)
-        //: When a member compared its data with another member's
-        return tr("unknown");
-    //: When a member compared its data with another member's; %1 is a number of seconds
-    return tr("%1 s ago").arg(locale.toString(*seconds, 'f', 1));
-}
-
-QString MemberTexts::phi(double phi, const QLocale &locale)
-{
-    // More digits would give no more information.
-    if (phi >= 100)
-        //: Of phi, which shows how likely it is that a member has failed; %1 is 100
-        return tr("over %1").arg(locale.toString(100));
-    return locale.toString(phi, 'f', 1);
-}
-
-QString MemberTexts::clockOffset(std::optional<double> milliseconds, const QLocale &locale)
-{
-    if (!milliseconds)
-        //: Of the difference between two clocks
-        return tr("not measured");
-    const double size = std::abs(*milliseconds);
-    const QString sign = *milliseconds < 0 ? locale.negativeSign() : locale.positiveSign();
-    if (size < 0.05)
-        return tr("%1 ms", "milliseconds").arg(locale.toString(0));
-    if (size < 1000)
-        return tr("%1 ms", "milliseconds").arg(sign + locale.toString(size, 'f', size < 10 ? 1 : 0));
-    return tr("%1 s", "seconds").arg(sign + locale.toString(size / 1000, 'f', size < 10'000 ? 1 : 0));
 }
 
 QString MemberTexts::age(std::chrono::seconds age)

@@ -21,7 +21,7 @@ class MemberTexts
 
 public:
     /// Returns a text such as "suspect".
-    [[nodiscard]] static QString state(MemberStatus::State state, int members = 1);
+    [[nodiscard]] static QString state(MemberStatus::State state);
     [[nodiscard]] static QString leader(); ///< Returns "leader".
     /// Returns "connected here", the mark of the member to which the console is connected.
     [[nodiscard]] static QString entry();
@@ -35,18 +35,12 @@ public:
     /// member that is dead or has left.
     [[nodiscard]] static QString freshness(const MemberStatus &member, Comparison comparison,
                                            const QLocale &locale = {});
-    /// Returns when the member's last finished comparison began: "3.2 s ago" or "unknown".
-    [[nodiscard]] static QString comparedAgo(std::optional<double> seconds, const QLocale &locale = {});
-    /// Returns a text such as "0.3" or "over 100".
-    [[nodiscard]] static QString phi(double phi, const QLocale &locale = {});
-    [[nodiscard]] static QString clockOffset(std::optional<double> milliseconds,
-                                             const QLocale &locale = {}); ///< Returns a text such as "+0.4 ms".
     [[nodiscard]] static QString age(std::chrono::seconds age); ///< Returns a text such as "3 minutes".
 
     /// Isolates an address, so that it is shown correctly in texts that are written from right to left.
     [[nodiscard]] static QString isolated(const QString &address);
 
-    /// Returns a sentence with all this information, for screen readers.
+    /// Returns the address of a member with its state, its roles and its lag.
     [[nodiscard]] static QString sentence(const MemberStatus &member, const ClusterStatus &cluster,
                                           const QLocale &locale = {});
 };

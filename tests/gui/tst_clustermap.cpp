@@ -9,7 +9,6 @@
 #include "charts/map/maplayout.h"
 #include "models/membertexts.h"
 
-#include <QAccessible>
 #include <QApplication>
 #include <QFrame>
 #include <QProxyStyle>
@@ -152,7 +151,9 @@ std::unique_ptr<ClusterMap> shownMap(const ClusterStatus &cluster)
 {
     auto map = std::make_unique<ClusterMap>();
     map->resize(defaultSize);
-    map->setAnimated(false);
+    auto *style = new PacedStyle(0);
+    style->setParent(map.get());
+    map->setStyle(style);
     map->setCluster(cluster);
     map->show();
     map->activateWindow();
@@ -167,9 +168,9 @@ void moveMouse(ClusterMap &map, QPointF place, Qt::MouseButtons buttons = {})
     QCoreApplication::sendEvent(&map, &move);
 }
 
-QPoint middleOf(const ClusterMap &map, int index)
+QPointF middleOf(const ClusterMap &map, int index)
 {
-    return map.memberRect(index).center().toPoint();
+    return map.picture().islands.at(index).place;
 }
 
 } // namespace
@@ -205,24 +206,16 @@ private Q_SLOTS:
     void animatesChangesOfState();
     void doesNotAnimateSmallChanges();
     void doesNotAnimateIfTheStyleForbidsIt();
-    void doesNotAnimateIfTheUserForbidsIt();
 
     void clickSelectsAMember();
-    void doubleClickActivatesAMember();
-    void arrowKeysSelectNeighbours();
-    void arrowKeysReachEveryMember();
-    void enterAndSpaceActivateAMember();
-    void firstKeyPressSelectsAMember();
     void removedMemberIsNotSelected();
-    void toolTipShowsTheDetails();
+    void toolTipShowsAddressAndState();
 
     void wheelZoomsAtTheMousePointer();
-    void zoomsByKeysAndButtons();
+    void zoomsByButtons();
     void draggingMovesAZoomedMap();
     void scrollsToTheSelectedMember();
 
-    void screenReadersGetEachMember();
-    void screenReadersCanActivateMembers();
     void updatesTextsForAnotherLanguage();
     void mirrorsTheMapForRightToLeftLanguages();
 };
@@ -540,25 +533,11 @@ void ClusterMapTest::doesNotAnimateIfTheStyleForbidsIt()
     QVERIFY(!map.isAnimating());
 }
 
-void ClusterMapTest::doesNotAnimateIfTheUserForbidsIt()
-{
-    PacedStyle style(100);
-    ClusterMap map;
-    map.setStyle(&style);
-    map.setAnimated(false);
-    map.resize(defaultSize);
-    map.setCluster(clusterOf(3));
-    map.show();
-    map.setCluster(unhealthyCluster(7));
-    QVERIFY(!map.isAnimating());
-}
-
 void ClusterMapTest::clickSelectsAMember()
 {
     const std::unique_ptr<ClusterMap> map = shownMap(clusterOf(7));
     QSignalSpy changed(map.get(), &ClusterMap::currentChanged);
-    QSignalSpy activated(map.get(), &ClusterMap::memberActivated);
-    QTest::mouseClick(map.get(), Qt::LeftButton, {}, middleOf(*map, 4));
+    QTest::mouseClick(map.get(), Qt::LeftButton, {}, middleOf(*map, 4).toPoint());
     QCOMPARE(map->current(), idOf(4));
     QCOMPARE(changed.last().first().toByteArray(), idOf(4));
 
@@ -566,79 +545,6 @@ void ClusterMapTest::clickSelectsAMember()
     const QPointF label = map->picture().islands.at(2).label->center();
     QTest::mouseClick(map.get(), Qt::LeftButton, {}, label.toPoint());
     QCOMPARE(map->current(), idOf(2));
-    QVERIFY(activated.isEmpty());
-}
-
-void ClusterMapTest::doubleClickActivatesAMember()
-{
-    const std::unique_ptr<ClusterMap> map = shownMap(clusterOf(7));
-    QSignalSpy activated(map.get(), &ClusterMap::memberActivated);
-    QTest::mouseDClick(map.get(), Qt::LeftButton, {}, middleOf(*map, 4));
-    QCOMPARE(activated.size(), 1);
-    QCOMPARE(activated.first().first().toByteArray(), idOf(4));
-    QTest::mouseDClick(map.get(), Qt::LeftButton, {}, QPoint(5, 300)); // A place without an island.
-    QCOMPARE(activated.size(), 1);
-}
-
-void ClusterMapTest::arrowKeysSelectNeighbours()
-{
-    const std::unique_ptr<ClusterMap> map = shownMap(clusterOf(2)); // One is on the left, one on the right.
-    map->setCurrent(idOf(0));
-    QTest::keyClick(map.get(), Qt::Key_Right);
-    QCOMPARE(map->current(), idOf(1));
-    QTest::keyClick(map.get(), Qt::Key_Right); // There is no further member on the right.
-    QCOMPARE(map->current(), idOf(1));
-    QTest::keyClick(map.get(), Qt::Key_Left);
-    QCOMPARE(map->current(), idOf(0));
-    QTest::keyClick(map.get(), Qt::Key_End);
-    QCOMPARE(map->current(), idOf(1));
-    QTest::keyClick(map.get(), Qt::Key_Home);
-    QCOMPARE(map->current(), idOf(0));
-}
-
-void ClusterMapTest::arrowKeysReachEveryMember()
-{
-    for (const int count : {3, 7, 30, 100}) {
-        const std::unique_ptr<ClusterMap> map = shownMap(clusterOf(count));
-        QList<QByteArray> reached{map->cluster()->self};
-        for (qsizetype i = 0; i < reached.size(); ++i) {
-            for (const Qt::Key key : {Qt::Key_Left, Qt::Key_Right, Qt::Key_Up, Qt::Key_Down}) {
-                map->setCurrent(reached.at(i));
-                QTest::keyClick(map.get(), key);
-                if (!reached.contains(map->current()))
-                    reached << map->current();
-            }
-        }
-        QCOMPARE(reached.size(), count);
-    }
-}
-
-void ClusterMapTest::enterAndSpaceActivateAMember()
-{
-    const std::unique_ptr<ClusterMap> map = shownMap(clusterOf(3));
-    QSignalSpy activated(map.get(), &ClusterMap::memberActivated);
-    map->setCurrent(idOf(2));
-    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter, Qt::Key_Space})
-        QTest::keyClick(map.get(), key);
-    QCOMPARE(activated.size(), 3);
-    QCOMPARE(activated.last().first().toByteArray(), idOf(2));
-}
-
-void ClusterMapTest::firstKeyPressSelectsAMember()
-{
-    QWidget window;
-    auto *before = new QToolButton(&window);
-    auto *map = new ClusterMap(&window);
-    before->setFocusPolicy(Qt::StrongFocus);
-    map->setGeometry(0, 30, 800, 500);
-    map->setCluster(clusterOf(3));
-    window.show();
-    window.activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(&window, testPatienceMs));
-    before->setFocus();
-    QTest::keyClick(before, Qt::Key_Tab);
-    QVERIFY(map->hasFocus());
-    QCOMPARE(map->current(), idOf(0)); // The member to which the console is connected is selected first.
 }
 
 void ClusterMapTest::removedMemberIsNotSelected()
@@ -653,18 +559,14 @@ void ClusterMapTest::removedMemberIsNotSelected()
     QCOMPARE(map->current(), QByteArray());
     map->clear();
     QCOMPARE(map->picture(), MapPicture());
-    QTest::keyClick(map.get(), Qt::Key_Right);
-    QTest::keyClick(map.get(), Qt::Key_Return);
-    QCOMPARE(map->current(), QByteArray());
 }
 
-void ClusterMapTest::toolTipShowsTheDetails()
+void ClusterMapTest::toolTipShowsAddressAndState()
 {
-    ClusterStatus cluster = unhealthyCluster(7);
-    cluster.members[3].clockOffsetMs = -1234.5;
+    const ClusterStatus cluster = unhealthyCluster(7);
     const std::unique_ptr<ClusterMap> map = shownMap(cluster);
     moveMouse(*map, middleOf(*map, 3));
-    for (const QString &text : {cluster.members[3].address, u"suspect"_s, u"5.4"_s, u"1.2 s"_s})
+    for (const QString &text : {cluster.members[3].address, u"suspect"_s})
         QVERIFY2(map->toolTip().contains(text), qPrintable(text));
     QEvent leave(QEvent::Leave);
     map->setCurrent({});
@@ -675,28 +577,25 @@ void ClusterMapTest::toolTipShowsTheDetails()
 void ClusterMapTest::wheelZoomsAtTheMousePointer()
 {
     const std::unique_ptr<ClusterMap> map = shownMap(clusterOf(30));
-    const QPointF place = map->memberRect(12).center();
+    const QPointF place = middleOf(*map, 12);
     QWheelEvent wheel(place, map->mapToGlobal(place), {}, QPoint(0, 240), {}, {}, Qt::NoScrollPhase, false);
     QCoreApplication::sendEvent(map.get(), &wheel);
     QVERIFY(map->zoom() > 1.3);
-    QVERIFY((map->memberRect(12).center() - place).manhattanLength() < 0.5);
+    QVERIFY((middleOf(*map, 12) - place).manhattanLength() < 0.5);
 }
 
-void ClusterMapTest::zoomsByKeysAndButtons()
+void ClusterMapTest::zoomsByButtons()
 {
     const std::unique_ptr<ClusterMap> map = shownMap(clusterOf(30));
-    QTest::keyClick(map.get(), Qt::Key_Plus);
-    QVERIFY(map->zoom() > 1);
-    for (int i = 0; i < 20; ++i)
-        QTest::keyClick(map.get(), Qt::Key_Plus);
-    QCOMPARE(map->zoom(), ClusterMap::maxZoom);
-    QTest::keyClick(map.get(), Qt::Key_0);
-    QCOMPARE(map->zoom(), 1.0);
-
     const QList<QToolButton *> buttons = map->findChildren<QToolButton *>();
     QCOMPARE(buttons.size(), 3);
     QTest::mouseClick(buttons.at(0), Qt::LeftButton);
     QVERIFY(map->zoom() > 1);
+    for (int i = 0; i < 20; ++i)
+        QTest::mouseClick(buttons.at(0), Qt::LeftButton);
+    QCOMPARE(map->zoom(), ClusterMap::maxZoom);
+    QTest::mouseClick(buttons.at(2), Qt::LeftButton);
+    QCOMPARE(map->zoom(), 1.0);
     for (QToolButton *button : buttons)
         QVERIFY(!button->accessibleName().isEmpty());
 }
@@ -705,12 +604,12 @@ void ClusterMapTest::draggingMovesAZoomedMap()
 {
     const std::unique_ptr<ClusterMap> map = shownMap(clusterOf(2));
     map->setZoom(2);
-    const QPointF before = map->memberRect(0).center();
+    const QPointF before = middleOf(*map, 0);
     const QPoint sea(450, 60);
     QTest::mousePress(map.get(), Qt::LeftButton, {}, sea);
     moveMouse(*map, sea + QPoint(40, 30), Qt::LeftButton);
     QTest::mouseRelease(map.get(), Qt::LeftButton, {}, sea + QPoint(40, 30));
-    QCOMPARE(map->memberRect(0).center(), before + QPointF(40, 30));
+    QCOMPARE(middleOf(*map, 0), before + QPointF(40, 30));
 }
 
 void ClusterMapTest::scrollsToTheSelectedMember()
@@ -719,51 +618,8 @@ void ClusterMapTest::scrollsToTheSelectedMember()
     map->setZoom(4);
     for (const int index : {0, 50, 99, 12}) {
         map->setCurrent(idOf(index));
-        QVERIFY(QRectF(map->rect()).contains(map->memberRect(index)));
+        QVERIFY(QRectF(map->rect()).contains(middleOf(*map, index)));
     }
-}
-
-void ClusterMapTest::screenReadersGetEachMember()
-{
-    const std::unique_ptr<ClusterMap> map = shownMap(unhealthyCluster(7));
-    QAccessibleInterface *list = QAccessible::queryAccessibleInterface(map.get());
-    QVERIFY(list);
-    QCOMPARE(list->role(), QAccessible::List);
-    QCOMPARE(list->text(QAccessible::Name), u"Map of the cluster"_s);
-    const QString summary = list->text(QAccessible::Description);
-    for (const QString &part : {u"4 alive"_s, u"1 suspect"_s, u"1 dead"_s, u"1 left"_s, u"10.2.2.3:6553"_s})
-        QVERIFY2(summary.contains(part), qPrintable(summary));
-
-    QVERIFY(list->childCount() >= 7);
-    for (int i = 0; i < list->childCount(); ++i) {
-        QAccessibleInterface *child = list->child(i);
-        QVERIFY(child);
-        QCOMPARE(list->indexOfChild(child), i);
-        QCOMPARE(child->parent(), list);
-    }
-    QAccessibleInterface *lagging = list->child(2);
-    QCOMPARE(lagging->role(), QAccessible::ListItem);
-    QVERIFY(lagging->text(QAccessible::Name).contains(u"lags by 75 s"_s));
-    QVERIFY(list->child(5)->text(QAccessible::Name).contains(u"dead"_s));
-    const QPoint middle = lagging->rect().center();
-    QCOMPARE(list->childAt(middle.x(), middle.y()), lagging);
-
-    map->setCurrent(idOf(2));
-    QVERIFY(lagging->state().selected);
-    map->setCluster(clusterOf(2));
-    QVERIFY(!lagging->isValid()); // A screen reader may keep the interface of a member that no longer exists.
-    QCOMPARE(lagging->text(QAccessible::Name), QString());
-}
-
-void ClusterMapTest::screenReadersCanActivateMembers()
-{
-    const std::unique_ptr<ClusterMap> map = shownMap(clusterOf(3));
-    QSignalSpy activated(map.get(), &ClusterMap::memberActivated);
-    QAccessibleInterface *member = QAccessible::queryAccessibleInterface(map.get())->child(2);
-    QVERIFY(member->actionInterface());
-    member->actionInterface()->doAction(QAccessibleActionInterface::pressAction());
-    QCOMPARE(map->current(), idOf(2));
-    QCOMPARE(activated.size(), 1);
 }
 
 void ClusterMapTest::updatesTextsForAnotherLanguage()

@@ -5,7 +5,6 @@
 
 #include "app/console.h"
 #include "app/consolewindows.h"
-#include "charts/map/clustermap.h"
 #include "consolefixture.h"
 #include "editing/places.h"
 #include "editing/plan/plandialog.h"
@@ -75,7 +74,6 @@ private Q_SLOTS:
     void paletteUsesTheChosenLanguage();
     void contentsAreSearchedFromEverywhere();
     void zoomShortcutsWorkInTheFindBar();
-    void pluralStatesAreTranslated();
 };
 
 void ConsoleTest::clientAcceptsTheAddressesOfTheWindow_data()
@@ -597,17 +595,6 @@ void ConsoleTest::zoomShortcutsWorkInTheFindBar()
         QCOMPARE(zoom(), 0);
     }
     QCOMPARE(fixture.appearance().zoom(), 100);
-}
-
-void ConsoleTest::pluralStatesAreTranslated()
-{
-    ConsoleFixture fixture;
-    QVERIFY(fixture.startNodes(2));
-    QVERIFY(fixture.connect());
-    QVERIFY(fixture.waitForMembers(2));
-    fixture.language().choose(u"fr"_s);
-    const auto *map = fixture.console().window().findChild<ClusterMap *>();
-    QVERIFY2(map->summary().contains(u"2 vivants"_s), qPrintable(map->summary()));
 }
 
 QTEST_MAIN(ConsoleTest)

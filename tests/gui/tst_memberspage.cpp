@@ -64,7 +64,6 @@ public:
     {
         m_fixture.console().window().open({pageId::members});
         window().resize(1280, 720);
-        map().setAnimated(false);
     }
 
     [[nodiscard]] bool isReady() const { return m_isReady; }
@@ -101,7 +100,7 @@ public:
     {
         const QList<MemberStatus> &members = m_fixture.console().client().status().members;
         const auto index = std::ranges::find(members, m_fixture.memberId(node), &MemberStatus::id) - members.begin();
-        QTest::mouseClick(&map(), Qt::LeftButton, {}, map().memberRect(static_cast<int>(index)).center().toPoint());
+        QTest::mouseClick(&map(), Qt::LeftButton, {}, map().picture().islands.at(index).place.toPoint());
     }
 
 private:
@@ -118,6 +117,7 @@ void MembersPageTest::mapTableAndDetailShareTheSelection()
     QVERIFY(!shown.button(u"copyAddress"_s).isEnabled());
 
     shown.clickIsland(1);
+    QCOMPARE(shown.window().focusWidget(), &shown.table());
     QCOMPARE(shown.map().current(), shown.fixture().memberId(1));
     QCOMPARE(shown.table().currentIndex().row(), shown.rowOf(1));
     QCOMPARE(shown.detailed(), shown.shownAddress(1));
@@ -132,10 +132,6 @@ void MembersPageTest::mapTableAndDetailShareTheSelection()
     QCOMPARE(shown.table().currentIndex().row(), 1);
     const QByteArray id = shown.table().currentIndex().data(TableModel::PathRole).toByteArray();
     QCOMPARE(shown.map().current(), id);
-
-    shown.map().setFocus();
-    QTest::keyClick(&shown.map(), Qt::Key_Home);
-    QCOMPARE(shown.table().currentIndex().data(TableModel::PathRole).toByteArray(), shown.map().current());
     shown.fixture().picture(u"members-light"_s);
     shown.fixture().appearance().choose(Appearance::Choice::Dark);
     shown.fixture().picture(u"members-dark"_s);

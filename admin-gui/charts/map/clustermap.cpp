@@ -3,15 +3,11 @@
 
 #include "clustermap.h"
 
-#include "charts/map/clustermapaccessible.h"
-#include "charts/map/islandshape.h"
 #include "charts/map/mappainter.h"
 #include "models/membertexts.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/controls.h"
 
-#include <QAccessible>
-#include <QKeyEvent>
 #include <QMouseEvent>
 #include <QNativeGestureEvent>
 #include <QPainter>
@@ -35,8 +31,6 @@ ClusterMap::ClusterMap(QWidget *parent)
     , m_zoomOut(new QToolButton(this))
     , m_fit(new QToolButton(this))
 {
-    installMapAccessibility();
-    setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
 
@@ -72,16 +66,17 @@ ClusterMap::ClusterMap(QWidget *parent)
 void ClusterMap::retranslate()
 {
     setAccessibleName(tr("Map of the cluster"));
+    setAccessibleDescription(tr("The table below lists the same nodes."));
     const auto name = [](QToolButton *button, const QString &text) {
         button->setToolTip(text);
         button->setAccessibleName(text);
     };
     //: Button of a map
-    name(m_zoomIn, tr("Zoom in (+)"));
+    name(m_zoomIn, tr("Zoom in"));
     //: Button of a map
-    name(m_zoomOut, tr("Zoom out (-)"));
+    name(m_zoomOut, tr("Zoom out"));
     //: Button of a map
-    name(m_fit, tr("Show all (0)"));
+    name(m_fit, tr("Show all nodes"));
 }
 
 void ClusterMap::setCluster(const ClusterStatus &cluster)
@@ -130,11 +125,6 @@ void ClusterMap::setCurrent(const QByteArray &id)
     if (index >= 0)
         scrollToMember(index);
     updatePicture(Transition::Immediate);
-    if (index >= 0) {
-        QAccessibleEvent focus(this, QAccessible::Focus);
-        focus.setChild(index);
-        QAccessible::updateAccessibility(&focus);
-    }
     Q_EMIT currentChanged(m_current);
 }
 
@@ -168,29 +158,6 @@ void ClusterMap::scrollToMember(int index)
         - place;
 }
 
-QString ClusterMap::summary() const
-{
-    if (!m_cluster)
-        return tr("No cluster is known yet.");
-    const auto count = [&](MemberStatus::State state) {
-        return std::ranges::count(m_cluster->members, state, &MemberStatus::state);
-    };
-    QStringList states;
-    using enum MemberStatus::State;
-    for (const auto state : {Alive, InMinority, Suspect, CutOff, OutOfReach, Dead, Left}) {
-        if (const auto members = count(state); members > 0)
-            states << QLocale().toString(members) + u' ' + MemberTexts::state(state, static_cast<int>(members));
-    }
-    //: %1 lists the number of members in each state: "2 alive, 1 dead"
-    QString text
-        = tr("%Ln node(s): %1.", nullptr, static_cast<int>(m_cluster->members.size())).arg(states.join(u", "_s));
-    const int leader = indexOf(m_cluster->leader);
-    text += u' '
-        + (leader < 0 ? tr("The nodes have not agreed on a leader.")
-                      : tr("The leader is %1.").arg(MemberTexts::isolated(m_cluster->members.at(leader).address)));
-    return text;
-}
-
 int ClusterMap::indexOf(const QByteArray &id) const
 {
     if (!m_cluster || id.isEmpty())
@@ -210,13 +177,6 @@ int ClusterMap::memberAt(QPointF place) const
             return i;
     }
     return -1;
-}
-
-QRectF ClusterMap::memberRect(int index) const
-{
-    const IslandPicture island = m_picture.islands.value(index);
-    const double reach = island.radius * 1.2;
-    return {island.place - QPointF(reach, reach), QSizeF(2 * reach, 2 * reach)};
 }
 
 QSize ClusterMap::sizeHint() const
@@ -271,8 +231,8 @@ void ClusterMap::updatePicture(Transition transition)
     }
     // Duration from the platform's style. It is 0 if the user has turned off animations.
     const int duration = style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, this);
-    const bool smooth = transition == Transition::Animated && m_animated && duration > 0 && isVisible()
-        && differsNoticeably(m_picture, picture);
+    const bool smooth
+        = transition == Transition::Animated && duration > 0 && isVisible() && differsNoticeably(m_picture, picture);
     m_transition->stop();
     m_before = m_shown;
     m_picture = std::move(picture);
@@ -285,98 +245,15 @@ void ClusterMap::updatePicture(Transition transition)
     update();
 }
 
-void ClusterMap::focusInEvent(QFocusEvent *event)
-{
-    QWidget::focusInEvent(event);
-    const bool byKeyboard = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
-    if (byKeyboard && m_current.isEmpty() && m_cluster && !m_cluster->members.isEmpty())
-        select(std::max(0, indexOf(m_cluster->self)));
-    update();
-}
-
-/// Returns the nearest island in this direction, or −1 if there is none.
-int ClusterMap::nextTowards(QPointF direction) const
-{
-    const int current = indexOf(m_current);
-    if (current < 0)
-        return m_picture.islands.isEmpty() ? -1 : std::max(0, indexOf(m_cluster->self));
-    const QPointF from = m_picture.islands.at(current).place;
-    int best = -1;
-    double bestCost = 0;
-    for (int i = 0; i < m_picture.islands.size(); ++i) {
-        const QPointF away = m_picture.islands.at(i).place - from;
-        const double along = QPointF::dotProduct(away, direction);
-        const double across = std::abs(away.x() * direction.y() - away.y() * direction.x());
-        const double cost = along + 2 * across; // An island straight ahead is better than a nearer one at an angle.
-        if (i == current || along < 1 || across > 2.5 * along || (best >= 0 && cost >= bestCost))
-            continue;
-        best = i;
-        bestCost = cost;
-    }
-    return best;
-}
-
-void ClusterMap::select(int index)
-{
-    if (m_cluster && index >= 0 && index < m_cluster->members.size())
-        setCurrent(m_cluster->members.at(index).id);
-}
-
-void ClusterMap::activateCurrent()
-{
-    if (!m_current.isEmpty())
-        Q_EMIT memberActivated(m_current);
-}
-
-void ClusterMap::keyPressEvent(QKeyEvent *event)
-{
-    switch (event->key()) {
-    case Qt::Key_Left:
-        return select(nextTowards({-1, 0}));
-    case Qt::Key_Right:
-        return select(nextTowards({1, 0}));
-    case Qt::Key_Up:
-        return select(nextTowards({0, -1}));
-    case Qt::Key_Down:
-        return select(nextTowards({0, 1}));
-    case Qt::Key_Home:
-        return select(0);
-    case Qt::Key_End:
-        return select(static_cast<int>(m_picture.islands.size()) - 1);
-    case Qt::Key_Return:
-    case Qt::Key_Enter:
-    case Qt::Key_Space:
-        return activateCurrent();
-    case Qt::Key_Plus:
-    case Qt::Key_Equal:
-        return setZoom(m_zoom * 1.5);
-    case Qt::Key_Minus:
-        return setZoom(m_zoom / 1.5);
-    case Qt::Key_0:
-        return setZoom(1);
-    default:
-        QWidget::keyPressEvent(event);
-    }
-}
-
 void ClusterMap::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton)
         return QWidget::mousePressEvent(event);
     const int member = memberAt(event->position());
     if (member >= 0)
-        select(member);
+        setCurrent(m_cluster->members.at(member).id);
     else
         m_dragged = event->position();
-}
-
-void ClusterMap::mouseDoubleClickEvent(QMouseEvent *event)
-{
-    const int member = event->button() == Qt::LeftButton ? memberAt(event->position()) : -1;
-    if (member < 0)
-        return;
-    select(member);
-    activateCurrent();
 }
 
 void ClusterMap::mouseMoveEvent(QMouseEvent *event)
@@ -452,15 +329,7 @@ void ClusterMap::updateToolTip()
     const int index = indexOf(m_hovered);
     if (index < 0)
         return setToolTip({});
-    const MemberStatus &member = m_cluster->members.at(index);
-    QStringList lines{MemberTexts::sentence(member, *m_cluster)};
-    //: Of a member: how likely it is that it has failed. %1 is a number.
-    lines << tr("Suspicion: %1").arg(MemberTexts::phi(member.phi));
-    if (m_cluster->comparisonOf(member) != Comparison::NotNeeded)
-        //: Of a member: when it last compared its data with another member's. %1: "3.2 s ago" or "unknown".
-        lines << tr("Compared: %1").arg(MemberTexts::comparedAgo(member.comparedAgoS));
-    lines << tr("Clock offset: %1").arg(MemberTexts::clockOffset(member.clockOffsetMs));
-    const QString text = lines.join(u'\n');
+    const QString text = MemberTexts::sentence(m_cluster->members.at(index), *m_cluster);
     setToolTip(Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text) : text);
 }
 
@@ -468,38 +337,11 @@ void ClusterMap::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     const MapFrame frame = this->frame();
-    paintMap(painter, m_shown, frame, {m_current, m_hovered, hasFocus()});
-    if (!m_cluster)
-        paintNothing(painter, frame);
-    else if (m_age)
+    paintMap(painter, m_shown, frame, {m_current, m_hovered});
+    if (m_age)
         paintAge(painter, frame);
     else
         paintLegend(painter, besideButtons(), frame);
-}
-
-void ClusterMap::paintNothing(QPainter &painter, const MapFrame &frame) const
-{
-    const QPointF middle = frame.area.center();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.save();
-    painter.translate(middle - QPointF(0, 46));
-    QPen dashes(frame.theme.link, 1.6, Qt::CustomDashLine, Qt::RoundCap);
-    dashes.setDashPattern({3, 3});
-    painter.setPen(dashes);
-    painter.setBrush(Qt::NoBrush);
-    painter.drawPath(islandShape("nesoi", 30));
-    painter.drawPath(islandShape("naxos", 14).translated(-58, 16));
-    painter.drawPath(islandShape("paros", 11).translated(52, 20));
-    painter.restore();
-
-    painter.setPen(frame.theme.text);
-    painter.setFont(nameFont(frame.font));
-    const QRectF title(frame.area.left() + 20, middle.y() + 6, frame.area.width() - 40, 26);
-    painter.drawText(title, Qt::AlignCenter, tr("No cluster yet"));
-    painter.setPen(frame.theme.mutedText);
-    painter.setFont(frame.font);
-    painter.drawText(title.adjusted(0, 28, 0, 74), Qt::AlignHCenter | Qt::AlignTop | Qt::TextWordWrap,
-                     tr("Connect to any node, and all nodes of its cluster appear here."));
 }
 
 void ClusterMap::paintAge(QPainter &painter, const MapFrame &frame) const

@@ -126,7 +126,7 @@ void paintIsland(QPainter &painter, const IslandPicture &island, const MapFrame 
         painter.setBrush(Qt::NoBrush);
         const bool current = island.id == highlights.current;
         QColor ring = current ? theme.accent : theme.mutedText;
-        painter.setPen(QPen(ring, current && highlights.focus ? 2.5 : 1.5));
+        painter.setPen(QPen(ring, current ? 2.5 : 1.5));
         painter.drawPath(scaled(1 + 5.5 / island.radius));
     }
     // An opaque background, so that links do not shine through a translucent island.

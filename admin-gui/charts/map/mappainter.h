@@ -14,7 +14,6 @@ namespace nesoi
 struct MapHighlights {
     QByteArray current{}; ///< Id of the selected member.
     QByteArray hovered{}; ///< Id of the member under the mouse.
-    bool focus = false; ///< The map has the keyboard focus.
 };
 
 /// Paints the sea and the picture. area of frame: the same as for composeMap().

@@ -135,7 +135,9 @@ void MembersPage::createLayout()
     auto *notice = new RightsNotice(m_context.client, "/metrics", this);
     QLayout *head = boxRow(20, {m_title, {boxColumn(2, {m_hint, m_voters}), 2}, {notice, 1}});
     boxColumn(10, {head, {m_map, 1}, {m_table, 1}, m_detail}, this)->setContentsMargins(20, 16, 20, 16);
-    onEvents(*this, {QEvent::FocusIn}, [this] { m_table->setFocus(); });
+    m_map->setFocusPolicy(Qt::ClickFocus); // After a click on the map, the arrow keys work in the table.
+    forwardFocus(*m_map, *m_table);
+    forwardFocus(*this, *m_table);
 }
 
 void MembersPage::connectSignals()
@@ -149,7 +151,6 @@ void MembersPage::connectSignals()
 
     connect(m_map, &ClusterMap::currentChanged, this,
             [this](const QByteArray &id) { setSelected(id, SelectedBy::User); });
-    connect(m_map, &ClusterMap::memberActivated, m_detail, &MemberDetail::focusFirst);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             [this](const QItemSelection &rows) {
                 if (!rows.isEmpty())
