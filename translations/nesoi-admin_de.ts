@@ -1034,66 +1034,28 @@
         <translation>Karte des Clusters</translation>
     </message>
     <message>
-        <source>Zoom in (+)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>Vergrößern (+)</translation>
-    </message>
-    <message>
-        <source>Zoom out (-)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>Verkleinern (-)</translation>
-    </message>
-    <message>
-        <source>Show all (0)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>Alles zeigen (0)</translation>
-    </message>
-    <message>
-        <source>No cluster is known yet.</source>
-        <translation>Noch ist kein Cluster bekannt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s): %1.</source>
-        <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
-        <translation>
-            <numerusform>%Ln Knoten: %1.</numerusform>
-            <numerusform>%Ln Knoten: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader.</source>
-        <translation>Es ist kein Leader gewählt.</translation>
-    </message>
-    <message>
-        <source>The leader is %1.</source>
-        <translation>Der Leader ist %1.</translation>
-    </message>
-    <message>
-        <source>No cluster yet</source>
-        <translation>Noch kein Cluster</translation>
-    </message>
-    <message>
-        <source>Connect to any node, and all nodes of its cluster appear here.</source>
-        <translation>Verbinden Sie sich mit einem beliebigen Knoten, und alle Knoten seines Clusters erscheinen hier.</translation>
-    </message>
-    <message>
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Offline. So war es vor %1.</translation>
     </message>
     <message>
-        <source>Suspicion: %1</source>
-        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
-        <translation>Verdacht: %1</translation>
+        <source>The table below lists the same nodes.</source>
+        <translation>Die Tabelle darunter enthält dieselben Knoten.</translation>
     </message>
     <message>
-        <source>Compared: %1</source>
-        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
-        <translation>Abgleich: %1</translation>
+        <source>Zoom in</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>Vergrößern</translation>
     </message>
     <message>
-        <source>Clock offset: %1</source>
-        <translation>Zeitabweichung: %1</translation>
+        <source>Zoom out</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>Verkleinern</translation>
+    </message>
+    <message>
+        <source>Show all nodes</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>Alle Knoten zeigen</translation>
     </message>
 </context>
 <context>
@@ -3772,37 +3734,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 </context>
 <context>
     <name>nesoi::MemberTexts</name>
-    <message numerus="yes">
+    <message>
         <source>alive</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>aktiv</numerusform>
-            <numerusform>aktiv</numerusform>
-        </translation>
+        <translation>aktiv</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>suspect</source>
         <extracomment>State of a member of the cluster: it has sent nothing for longer than usual</extracomment>
-        <translation>
-            <numerusform>verdächtig</numerusform>
-            <numerusform>verdächtig</numerusform>
-        </translation>
+        <translation>verdächtig</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>dead</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>ausgefallen</numerusform>
-            <numerusform>ausgefallen</numerusform>
-        </translation>
+        <translation>ausgefallen</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>left</source>
         <extracomment>State of a member of the cluster: it has shut down and left the cluster</extracomment>
-        <translation>
-            <numerusform>abgemeldet</numerusform>
-            <numerusform>abgemeldet</numerusform>
-        </translation>
+        <translation>abgemeldet</translation>
     </message>
     <message>
         <source>leader</source>
@@ -3813,26 +3763,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>connected here</source>
         <extracomment>Mark of the member to which this program is connected</extracomment>
         <translation>hier verbunden</translation>
-    </message>
-    <message>
-        <source>over %1</source>
-        <extracomment>Of phi, which shows how likely it is that a member has failed; %1 is 100</extracomment>
-        <translation>über %1</translation>
-    </message>
-    <message>
-        <source>not measured</source>
-        <extracomment>Of the difference between two clocks</extracomment>
-        <translation>nicht gemessen</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <comment>milliseconds</comment>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <comment>seconds</comment>
-        <translation>%1 s</translation>
     </message>
     <message numerus="yes">
         <source>%Ln second(s)</source>
@@ -3876,16 +3806,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>up to date</source>
         <extracomment>Of a member of the cluster: it has all changes. Must be as short as possible.</extracomment>
         <translation>aktuell</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>When a member compared its data with another member&apos;s</extracomment>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
-        <translation>vor %1 s</translation>
     </message>
     <message>
         <source>voter</source>
@@ -6156,13 +6076,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutMetrics</name>
     <message>
-        <source>at least %L1</source>
-        <extracomment>The limit of a metric. %1: a number.</extracomment>
-        <translation>mindestens %L1</translation>
+        <source>not measured yet</source>
+        <translation>noch nicht gemessen</translation>
     </message>
     <message>
-        <source>at most %L1</source>
-        <translation>höchstens %L1</translation>
+        <source>latest value %L1</source>
+        <translation>letzter Wert %L1</translation>
+    </message>
+    <message>
+        <source>no value (%1)</source>
+        <extracomment>Of a metric. %1: English text that says why.</extracomment>
+        <translation>kein Wert (%1)</translation>
+    </message>
+    <message>
+        <source>worst value %L1</source>
+        <translation>schlechtester Wert %L1</translation>
+    </message>
+    <message>
+        <source>lower limit %L1</source>
+        <translation>unterer Grenzwert %L1</translation>
+    </message>
+    <message>
+        <source>upper limit %L1</source>
+        <translation>oberer Grenzwert %L1</translation>
+    </message>
+    <message>
+        <source>below the limit</source>
+        <translation>unter dem Grenzwert</translation>
+    </message>
+    <message>
+        <source>above the limit</source>
+        <translation>über dem Grenzwert</translation>
     </message>
 </context>
 <context>
@@ -8285,18 +8229,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Show All</source>
         <translation>Alle zeigen</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::TimePlot</name>
-    <message>
-        <source>Nothing measured yet</source>
-        <translation>Noch nichts gemessen</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
-        <translation>nicht bekannt</translation>
     </message>
 </context>
 <context>

@@ -1034,66 +1034,28 @@
         <translation>Map of the cluster</translation>
     </message>
     <message>
-        <source>Zoom in (+)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>Zoom in (+)</translation>
-    </message>
-    <message>
-        <source>Zoom out (-)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>Zoom out (-)</translation>
-    </message>
-    <message>
-        <source>Show all (0)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>Show all (0)</translation>
-    </message>
-    <message>
-        <source>No cluster is known yet.</source>
-        <translation>No cluster is known yet.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s): %1.</source>
-        <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
-        <translation>
-            <numerusform>%Ln node: %1.</numerusform>
-            <numerusform>%Ln nodes: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader.</source>
-        <translation>The nodes have not agreed on a leader.</translation>
-    </message>
-    <message>
-        <source>The leader is %1.</source>
-        <translation>The leader is %1.</translation>
-    </message>
-    <message>
-        <source>No cluster yet</source>
-        <translation>No cluster yet</translation>
-    </message>
-    <message>
-        <source>Connect to any node, and all nodes of its cluster appear here.</source>
-        <translation>Connect to any node, and all nodes of its cluster appear here.</translation>
-    </message>
-    <message>
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Offline. This was the state %1 ago.</translation>
     </message>
     <message>
-        <source>Suspicion: %1</source>
-        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
-        <translation>Suspicion: %1</translation>
+        <source>The table below lists the same nodes.</source>
+        <translation>The table below lists the same nodes.</translation>
     </message>
     <message>
-        <source>Compared: %1</source>
-        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
-        <translation>Compared: %1</translation>
+        <source>Zoom in</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>Zoom in</translation>
     </message>
     <message>
-        <source>Clock offset: %1</source>
-        <translation>Clock offset: %1</translation>
+        <source>Zoom out</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>Zoom out</translation>
+    </message>
+    <message>
+        <source>Show all nodes</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>Show all nodes</translation>
     </message>
 </context>
 <context>
@@ -3772,37 +3734,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 </context>
 <context>
     <name>nesoi::MemberTexts</name>
-    <message numerus="yes">
+    <message>
         <source>alive</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>alive</numerusform>
-            <numerusform>alive</numerusform>
-        </translation>
+        <translation>alive</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>suspect</source>
         <extracomment>State of a member of the cluster: it has sent nothing for longer than usual</extracomment>
-        <translation>
-            <numerusform>suspect</numerusform>
-            <numerusform>suspect</numerusform>
-        </translation>
+        <translation>suspect</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>dead</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>dead</numerusform>
-            <numerusform>dead</numerusform>
-        </translation>
+        <translation>dead</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>left</source>
         <extracomment>State of a member of the cluster: it has shut down and left the cluster</extracomment>
-        <translation>
-            <numerusform>left</numerusform>
-            <numerusform>left</numerusform>
-        </translation>
+        <translation>left</translation>
     </message>
     <message>
         <source>leader</source>
@@ -3813,26 +3763,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>connected here</source>
         <extracomment>Mark of the member to which this program is connected</extracomment>
         <translation>connected here</translation>
-    </message>
-    <message>
-        <source>over %1</source>
-        <extracomment>Of phi, which shows how likely it is that a member has failed; %1 is 100</extracomment>
-        <translation>over %1</translation>
-    </message>
-    <message>
-        <source>not measured</source>
-        <extracomment>Of the difference between two clocks</extracomment>
-        <translation>not measured</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <comment>milliseconds</comment>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <comment>seconds</comment>
-        <translation>%1 s</translation>
     </message>
     <message numerus="yes">
         <source>%Ln second(s)</source>
@@ -3876,16 +3806,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>up to date</source>
         <extracomment>Of a member of the cluster: it has all changes. Must be as short as possible.</extracomment>
         <translation>up to date</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>When a member compared its data with another member&apos;s</extracomment>
-        <translation>unknown</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
-        <translation>%1 s ago</translation>
     </message>
     <message>
         <source>voter</source>
@@ -6156,13 +6076,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutMetrics</name>
     <message>
-        <source>at least %L1</source>
-        <extracomment>The limit of a metric. %1: a number.</extracomment>
-        <translation>at least %L1</translation>
+        <source>not measured yet</source>
+        <translation>not measured yet</translation>
     </message>
     <message>
-        <source>at most %L1</source>
-        <translation>at most %L1</translation>
+        <source>latest value %L1</source>
+        <translation>latest value %L1</translation>
+    </message>
+    <message>
+        <source>no value (%1)</source>
+        <extracomment>Of a metric. %1: English text that says why.</extracomment>
+        <translation>no value (%1)</translation>
+    </message>
+    <message>
+        <source>worst value %L1</source>
+        <translation>worst value %L1</translation>
+    </message>
+    <message>
+        <source>lower limit %L1</source>
+        <translation>lower limit %L1</translation>
+    </message>
+    <message>
+        <source>upper limit %L1</source>
+        <translation>upper limit %L1</translation>
+    </message>
+    <message>
+        <source>below the limit</source>
+        <translation>below the limit</translation>
+    </message>
+    <message>
+        <source>above the limit</source>
+        <translation>above the limit</translation>
     </message>
 </context>
 <context>
@@ -8285,18 +8229,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Show All</source>
         <translation>Show All</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::TimePlot</name>
-    <message>
-        <source>Nothing measured yet</source>
-        <translation>Nothing measured yet</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
-        <translation>not known</translation>
     </message>
 </context>
 <context>

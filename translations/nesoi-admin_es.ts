@@ -1034,66 +1034,28 @@
         <translation>Mapa del clúster</translation>
     </message>
     <message>
-        <source>Zoom in (+)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>Acercar (+)</translation>
-    </message>
-    <message>
-        <source>Zoom out (-)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>Alejar (-)</translation>
-    </message>
-    <message>
-        <source>Show all (0)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>Mostrar todo (0)</translation>
-    </message>
-    <message>
-        <source>No cluster is known yet.</source>
-        <translation>Aún no se conoce ningún clúster.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s): %1.</source>
-        <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
-        <translation>
-            <numerusform>%Ln nodo: %1.</numerusform>
-            <numerusform>%Ln nodos: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader.</source>
-        <translation>No hay acuerdo sobre un líder.</translation>
-    </message>
-    <message>
-        <source>The leader is %1.</source>
-        <translation>El líder es %1.</translation>
-    </message>
-    <message>
-        <source>No cluster yet</source>
-        <translation>Aún no hay clúster</translation>
-    </message>
-    <message>
-        <source>Connect to any node, and all nodes of its cluster appear here.</source>
-        <translation>Conéctese a cualquier nodo y todos los nodos de su clúster aparecerán aquí.</translation>
-    </message>
-    <message>
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>Sin conexión. Así estaba hace %1.</translation>
     </message>
     <message>
-        <source>Suspicion: %1</source>
-        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
-        <translation>Sospecha: %1</translation>
+        <source>The table below lists the same nodes.</source>
+        <translation>La tabla de abajo muestra los mismos nodos.</translation>
     </message>
     <message>
-        <source>Compared: %1</source>
-        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
-        <translation>Comparado: %1</translation>
+        <source>Zoom in</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>Acercar</translation>
     </message>
     <message>
-        <source>Clock offset: %1</source>
-        <translation>Desvío del reloj: %1</translation>
+        <source>Zoom out</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>Alejar</translation>
+    </message>
+    <message>
+        <source>Show all nodes</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>Mostrar todos los nodos</translation>
     </message>
 </context>
 <context>
@@ -3772,37 +3734,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 </context>
 <context>
     <name>nesoi::MemberTexts</name>
-    <message numerus="yes">
+    <message>
         <source>alive</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>vivo</numerusform>
-            <numerusform>vivos</numerusform>
-        </translation>
+        <translation>vivo</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>suspect</source>
         <extracomment>State of a member of the cluster: it has sent nothing for longer than usual</extracomment>
-        <translation>
-            <numerusform>sospechoso</numerusform>
-            <numerusform>sospechosos</numerusform>
-        </translation>
+        <translation>sospechoso</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>dead</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>muerto</numerusform>
-            <numerusform>muertos</numerusform>
-        </translation>
+        <translation>muerto</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>left</source>
         <extracomment>State of a member of the cluster: it has shut down and left the cluster</extracomment>
-        <translation>
-            <numerusform>se fue</numerusform>
-            <numerusform>se fueron</numerusform>
-        </translation>
+        <translation>se fue</translation>
     </message>
     <message>
         <source>leader</source>
@@ -3813,26 +3763,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>connected here</source>
         <extracomment>Mark of the member to which this program is connected</extracomment>
         <translation>conectado aquí</translation>
-    </message>
-    <message>
-        <source>over %1</source>
-        <extracomment>Of phi, which shows how likely it is that a member has failed; %1 is 100</extracomment>
-        <translation>más de %1</translation>
-    </message>
-    <message>
-        <source>not measured</source>
-        <extracomment>Of the difference between two clocks</extracomment>
-        <translation>no medido</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <comment>milliseconds</comment>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <comment>seconds</comment>
-        <translation>%1 s</translation>
     </message>
     <message numerus="yes">
         <source>%Ln second(s)</source>
@@ -3876,16 +3806,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>up to date</source>
         <extracomment>Of a member of the cluster: it has all changes. Must be as short as possible.</extracomment>
         <translation>al día</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>When a member compared its data with another member&apos;s</extracomment>
-        <translation>desconocido</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
-        <translation>hace %1 s</translation>
     </message>
     <message>
         <source>voter</source>
@@ -6156,13 +6076,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutMetrics</name>
     <message>
-        <source>at least %L1</source>
-        <extracomment>The limit of a metric. %1: a number.</extracomment>
-        <translation>mínimo %L1</translation>
+        <source>not measured yet</source>
+        <translation>aún sin medir</translation>
     </message>
     <message>
-        <source>at most %L1</source>
-        <translation>máximo %L1</translation>
+        <source>latest value %L1</source>
+        <translation>último valor %L1</translation>
+    </message>
+    <message>
+        <source>no value (%1)</source>
+        <extracomment>Of a metric. %1: English text that says why.</extracomment>
+        <translation>sin valor (%1)</translation>
+    </message>
+    <message>
+        <source>worst value %L1</source>
+        <translation>peor valor %L1</translation>
+    </message>
+    <message>
+        <source>lower limit %L1</source>
+        <translation>límite inferior %L1</translation>
+    </message>
+    <message>
+        <source>upper limit %L1</source>
+        <translation>límite superior %L1</translation>
+    </message>
+    <message>
+        <source>below the limit</source>
+        <translation>por debajo del límite</translation>
+    </message>
+    <message>
+        <source>above the limit</source>
+        <translation>por encima del límite</translation>
     </message>
 </context>
 <context>
@@ -8285,18 +8229,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Show All</source>
         <translation>Mostrar todo</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::TimePlot</name>
-    <message>
-        <source>Nothing measured yet</source>
-        <translation>Aún no hay mediciones</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
-        <translation>no se sabe</translation>
     </message>
 </context>
 <context>

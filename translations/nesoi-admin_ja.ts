@@ -1024,65 +1024,28 @@
         <translation>クラスターの地図</translation>
     </message>
     <message>
-        <source>Zoom in (+)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>拡大 (+)</translation>
-    </message>
-    <message>
-        <source>Zoom out (-)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>縮小 (-)</translation>
-    </message>
-    <message>
-        <source>Show all (0)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>全体を表示 (0)</translation>
-    </message>
-    <message>
-        <source>No cluster is known yet.</source>
-        <translation>クラスターはまだわかりません。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s): %1.</source>
-        <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
-        <translation>
-            <numerusform>ノード %Ln 台: %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader.</source>
-        <translation>リーダーが決まっていません。</translation>
-    </message>
-    <message>
-        <source>The leader is %1.</source>
-        <translation>リーダーは %1 です。</translation>
-    </message>
-    <message>
-        <source>No cluster yet</source>
-        <translation>クラスターがまだありません</translation>
-    </message>
-    <message>
-        <source>Connect to any node, and all nodes of its cluster appear here.</source>
-        <translation>どれかのノードに接続すると、そのクラスターのすべてのノードがここに表示されます。</translation>
-    </message>
-    <message>
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>オフライン。%1 前の状態です。</translation>
     </message>
     <message>
-        <source>Suspicion: %1</source>
-        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
-        <translation>疑わしさ: %1</translation>
+        <source>The table below lists the same nodes.</source>
+        <translation>下の表に同じノードが表示されます。</translation>
     </message>
     <message>
-        <source>Compared: %1</source>
-        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
-        <translation>比較: %1</translation>
+        <source>Zoom in</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>拡大</translation>
     </message>
     <message>
-        <source>Clock offset: %1</source>
-        <translation>時計のずれ: %1</translation>
+        <source>Zoom out</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>縮小</translation>
+    </message>
+    <message>
+        <source>Show all nodes</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>すべてのノードを表示</translation>
     </message>
 </context>
 <context>
@@ -3736,33 +3699,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 </context>
 <context>
     <name>nesoi::MemberTexts</name>
-    <message numerus="yes">
+    <message>
         <source>alive</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>稼働中</numerusform>
-        </translation>
+        <translation>稼働中</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>suspect</source>
         <extracomment>State of a member of the cluster: it has sent nothing for longer than usual</extracomment>
-        <translation>
-            <numerusform>疑わしい</numerusform>
-        </translation>
+        <translation>疑わしい</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>dead</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>停止</numerusform>
-        </translation>
+        <translation>停止</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>left</source>
         <extracomment>State of a member of the cluster: it has shut down and left the cluster</extracomment>
-        <translation>
-            <numerusform>離脱</numerusform>
-        </translation>
+        <translation>離脱</translation>
     </message>
     <message>
         <source>leader</source>
@@ -3773,26 +3728,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>connected here</source>
         <extracomment>Mark of the member to which this program is connected</extracomment>
         <translation>接続先</translation>
-    </message>
-    <message>
-        <source>over %1</source>
-        <extracomment>Of phi, which shows how likely it is that a member has failed; %1 is 100</extracomment>
-        <translation>%1 超</translation>
-    </message>
-    <message>
-        <source>not measured</source>
-        <extracomment>Of the difference between two clocks</extracomment>
-        <translation>未測定</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <comment>milliseconds</comment>
-        <translation>%1 ミリ秒</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <comment>seconds</comment>
-        <translation>%1 秒</translation>
     </message>
     <message numerus="yes">
         <source>%Ln second(s)</source>
@@ -3832,16 +3767,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>up to date</source>
         <extracomment>Of a member of the cluster: it has all changes. Must be as short as possible.</extracomment>
         <translation>最新</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>When a member compared its data with another member&apos;s</extracomment>
-        <translation>不明</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
-        <translation>%1 秒前</translation>
     </message>
     <message>
         <source>voter</source>
@@ -6072,13 +5997,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutMetrics</name>
     <message>
-        <source>at least %L1</source>
-        <extracomment>The limit of a metric. %1: a number.</extracomment>
+        <source>not measured yet</source>
+        <translation>未測定</translation>
+    </message>
+    <message>
+        <source>latest value %L1</source>
+        <translation>最新の値 %L1</translation>
+    </message>
+    <message>
+        <source>no value (%1)</source>
+        <extracomment>Of a metric. %1: English text that says why.</extracomment>
+        <translation>値なし (%1)</translation>
+    </message>
+    <message>
+        <source>worst value %L1</source>
+        <translation>最も悪い値 %L1</translation>
+    </message>
+    <message>
+        <source>lower limit %L1</source>
         <translation>下限 %L1</translation>
     </message>
     <message>
-        <source>at most %L1</source>
+        <source>upper limit %L1</source>
         <translation>上限 %L1</translation>
+    </message>
+    <message>
+        <source>below the limit</source>
+        <translation>下限を下回っています</translation>
+    </message>
+    <message>
+        <source>above the limit</source>
+        <translation>上限を超えています</translation>
     </message>
 </context>
 <context>
@@ -8177,18 +8126,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Show All</source>
         <translation>すべて表示</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::TimePlot</name>
-    <message>
-        <source>Nothing measured yet</source>
-        <translation>まだ測定値がありません</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
-        <translation>不明</translation>
     </message>
 </context>
 <context>

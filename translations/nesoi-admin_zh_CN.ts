@@ -1024,65 +1024,28 @@
         <translation>集群地图</translation>
     </message>
     <message>
-        <source>Zoom in (+)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>放大 (+)</translation>
-    </message>
-    <message>
-        <source>Zoom out (-)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>缩小 (-)</translation>
-    </message>
-    <message>
-        <source>Show all (0)</source>
-        <extracomment>Button of a map</extracomment>
-        <translation>显示全部 (0)</translation>
-    </message>
-    <message>
-        <source>No cluster is known yet.</source>
-        <translation>还不知道任何集群。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s): %1.</source>
-        <extracomment>%1 lists the number of members in each state: &quot;2 alive, 1 dead&quot;</extracomment>
-        <translation>
-            <numerusform>%Ln 个节点：%1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader.</source>
-        <translation>尚未选出领导者。</translation>
-    </message>
-    <message>
-        <source>The leader is %1.</source>
-        <translation>领导者是 %1。</translation>
-    </message>
-    <message>
-        <source>No cluster yet</source>
-        <translation>还没有集群</translation>
-    </message>
-    <message>
-        <source>Connect to any node, and all nodes of its cluster appear here.</source>
-        <translation>连接到任一节点，其集群的所有节点就会显示在这里。</translation>
-    </message>
-    <message>
         <source>Offline. This was the state %1 ago.</source>
         <extracomment>%1 is a duration, such as &quot;3 minutes&quot;</extracomment>
         <translation>离线。这是 %1前的状态。</translation>
     </message>
     <message>
-        <source>Suspicion: %1</source>
-        <extracomment>Of a member: how likely it is that it has failed. %1 is a number.</extracomment>
-        <translation>可疑度：%1</translation>
+        <source>The table below lists the same nodes.</source>
+        <translation>下方的表格列出了相同的节点。</translation>
     </message>
     <message>
-        <source>Compared: %1</source>
-        <extracomment>Of a member: when it last compared its data with another member&apos;s. %1: &quot;3.2 s ago&quot; or &quot;unknown&quot;.</extracomment>
-        <translation>比较：%1</translation>
+        <source>Zoom in</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>放大</translation>
     </message>
     <message>
-        <source>Clock offset: %1</source>
-        <translation>时钟偏差：%1</translation>
+        <source>Zoom out</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>缩小</translation>
+    </message>
+    <message>
+        <source>Show all nodes</source>
+        <extracomment>Button of a map</extracomment>
+        <translation>显示所有节点</translation>
     </message>
 </context>
 <context>
@@ -3736,33 +3699,25 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 </context>
 <context>
     <name>nesoi::MemberTexts</name>
-    <message numerus="yes">
+    <message>
         <source>alive</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>存活</numerusform>
-        </translation>
+        <translation>存活</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>suspect</source>
         <extracomment>State of a member of the cluster: it has sent nothing for longer than usual</extracomment>
-        <translation>
-            <numerusform>可疑</numerusform>
-        </translation>
+        <translation>可疑</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>dead</source>
         <extracomment>State of a member of the cluster</extracomment>
-        <translation>
-            <numerusform>失效</numerusform>
-        </translation>
+        <translation>失效</translation>
     </message>
-    <message numerus="yes">
+    <message>
         <source>left</source>
         <extracomment>State of a member of the cluster: it has shut down and left the cluster</extracomment>
-        <translation>
-            <numerusform>已离开</numerusform>
-        </translation>
+        <translation>已离开</translation>
     </message>
     <message>
         <source>leader</source>
@@ -3773,26 +3728,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>connected here</source>
         <extracomment>Mark of the member to which this program is connected</extracomment>
         <translation>已连接到此</translation>
-    </message>
-    <message>
-        <source>over %1</source>
-        <extracomment>Of phi, which shows how likely it is that a member has failed; %1 is 100</extracomment>
-        <translation>超过 %1</translation>
-    </message>
-    <message>
-        <source>not measured</source>
-        <extracomment>Of the difference between two clocks</extracomment>
-        <translation>未测量</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <comment>milliseconds</comment>
-        <translation>%1 毫秒</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <comment>seconds</comment>
-        <translation>%1 秒</translation>
     </message>
     <message numerus="yes">
         <source>%Ln second(s)</source>
@@ -3832,16 +3767,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>up to date</source>
         <extracomment>Of a member of the cluster: it has all changes. Must be as short as possible.</extracomment>
         <translation>已同步</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>When a member compared its data with another member&apos;s</extracomment>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>When a member compared its data with another member&apos;s; %1 is a number of seconds</extracomment>
-        <translation>%1 秒前</translation>
     </message>
     <message>
         <source>voter</source>
@@ -6072,13 +5997,37 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::RolloutMetrics</name>
     <message>
-        <source>at least %L1</source>
-        <extracomment>The limit of a metric. %1: a number.</extracomment>
+        <source>not measured yet</source>
+        <translation>尚未测量</translation>
+    </message>
+    <message>
+        <source>latest value %L1</source>
+        <translation>最新值 %L1</translation>
+    </message>
+    <message>
+        <source>no value (%1)</source>
+        <extracomment>Of a metric. %1: English text that says why.</extracomment>
+        <translation>没有值（%1）</translation>
+    </message>
+    <message>
+        <source>worst value %L1</source>
+        <translation>最差值 %L1</translation>
+    </message>
+    <message>
+        <source>lower limit %L1</source>
         <translation>下限 %L1</translation>
     </message>
     <message>
-        <source>at most %L1</source>
+        <source>upper limit %L1</source>
         <translation>上限 %L1</translation>
+    </message>
+    <message>
+        <source>below the limit</source>
+        <translation>低于下限</translation>
+    </message>
+    <message>
+        <source>above the limit</source>
+        <translation>超过上限</translation>
     </message>
 </context>
 <context>
@@ -8177,18 +8126,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Show All</source>
         <translation>显示全部</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::TimePlot</name>
-    <message>
-        <source>Nothing measured yet</source>
-        <translation>尚无测量数据</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <extracomment>Instead of a value: there is none at this time in a plot</extracomment>
-        <translation>未知</translation>
     </message>
 </context>
 <context>

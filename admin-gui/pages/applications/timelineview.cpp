@@ -90,7 +90,7 @@ void TimelineView::showSelection()
         return;
     }
     const ShownVersion &change = selected.first();
-    QStringList origin{shortTimeText(change.writtenAt), change.by, change.reason.simplified()};
+    QStringList origin{VersionModel::titleText(change), change.reason.simplified()};
     origin.removeAll(QString());
     m_author->showText(origin.join(u" · "_s));
     m_failure->showText(change.rollout ? VersionModel::causeText(change) : QString());
