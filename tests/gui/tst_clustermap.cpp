@@ -11,7 +11,6 @@
 
 #include <QApplication>
 #include <QFrame>
-#include <QProxyStyle>
 #include <QSignalSpy>
 #include <QToolButton>
 #include <QtTest>
@@ -111,27 +110,6 @@ const LinkPicture &linkTo(const MapPicture &picture, const QByteArray &id)
                          [&](const LinkPicture &link) { return link.to == id; });
 }
 
-/// A style with this animation duration.
-class PacedStyle : public QProxyStyle
-{
-public:
-    explicit PacedStyle(int milliseconds)
-        : QProxyStyle(u"fusion"_s)
-        , m_milliseconds(milliseconds)
-    {
-    }
-
-    int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
-                  QStyleHintReturn *response) const override
-    {
-        return hint == SH_Widget_Animation_Duration ? m_milliseconds
-                                                    : QProxyStyle::styleHint(hint, option, widget, response);
-    }
-
-private:
-    int m_milliseconds;
-};
-
 /// A translator that reverses all texts. So tests see whether a text was translated again.
 class Backwards : public QTranslator
 {
@@ -151,9 +129,6 @@ std::unique_ptr<ClusterMap> shownMap(const ClusterStatus &cluster)
 {
     auto map = std::make_unique<ClusterMap>();
     map->resize(defaultSize);
-    auto *style = new PacedStyle(0);
-    style->setParent(map.get());
-    map->setStyle(style);
     map->setCluster(cluster);
     map->show();
     map->activateWindow();
@@ -202,10 +177,6 @@ private Q_SLOTS:
     void singleMemberDoesNotLag();
     void singleMemberDoesNotLagOnTheMap();
     void staleMapIsGrey();
-
-    void animatesChangesOfState();
-    void doesNotAnimateSmallChanges();
-    void doesNotAnimateIfTheStyleForbidsIt();
 
     void clickSelectsAMember();
     void removedMemberIsNotSelected();
@@ -487,50 +458,6 @@ void ClusterMapTest::staleMapIsGrey()
     QVERIFY(live != stale);
     map->setAge({});
     QCOMPARE(map->grab().toImage(), live);
-}
-
-void ClusterMapTest::animatesChangesOfState()
-{
-    PacedStyle style(100);
-    ClusterMap map;
-    map.setStyle(&style);
-    map.resize(defaultSize);
-    map.setCluster(clusterOf(3));
-    map.show();
-    QVERIFY(!map.isAnimating()); // The first picture appears without an animation.
-
-    ClusterStatus cluster = clusterOf(3);
-    cluster.members[2].state = State::Dead;
-    map.setCluster(cluster);
-    QVERIFY(map.isAnimating());
-    QCOMPARE(islandOf(map.picture(), idOf(2)).status, u"dead"_s);
-    QTRY_VERIFY(!map.isAnimating());
-}
-
-void ClusterMapTest::doesNotAnimateSmallChanges()
-{
-    PacedStyle style(100);
-    ClusterMap map;
-    map.setStyle(&style);
-    map.resize(defaultSize);
-    map.setCluster(clusterOf(3));
-    map.show();
-    ClusterStatus cluster = clusterOf(3);
-    cluster.members[2].phi += 0.1;
-    map.setCluster(cluster);
-    QVERIFY(!map.isAnimating());
-}
-
-void ClusterMapTest::doesNotAnimateIfTheStyleForbidsIt()
-{
-    PacedStyle style(0);
-    ClusterMap map;
-    map.setStyle(&style);
-    map.resize(defaultSize);
-    map.setCluster(clusterOf(3));
-    map.show();
-    map.setCluster(unhealthyCluster(7));
-    QVERIFY(!map.isAnimating());
 }
 
 void ClusterMapTest::clickSelectsAMember()

@@ -11,10 +11,8 @@
 #include <QMouseEvent>
 #include <QNativeGestureEvent>
 #include <QPainter>
-#include <QStyle>
 #include <QTextDocument>
 #include <QToolButton>
-#include <QVariantAnimation>
 
 #include <algorithm>
 #include <cmath>
@@ -26,21 +24,12 @@ using namespace Qt::StringLiterals;
 
 ClusterMap::ClusterMap(QWidget *parent)
     : QWidget(parent)
-    , m_transition(new QVariantAnimation(this))
     , m_zoomIn(new QToolButton(this))
     , m_zoomOut(new QToolButton(this))
     , m_fit(new QToolButton(this))
 {
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
-
-    m_transition->setStartValue(0.0);
-    m_transition->setEndValue(1.0);
-    m_transition->setEasingCurve(QEasingCurve::InOutCubic);
-    connect(m_transition, &QVariantAnimation::valueChanged, this, [this](const QVariant &progress) {
-        m_shown = between(m_before, m_picture, progress.toDouble());
-        update();
-    });
 
     m_zoomIn->setText(u"+"_s);
     m_zoomOut->setText(u"\u2212"_s); // MINUS SIGN
@@ -81,7 +70,6 @@ void ClusterMap::retranslate()
 
 void ClusterMap::setCluster(const ClusterStatus &cluster)
 {
-    const bool first = !m_cluster;
     if (m_cluster == cluster)
         return;
     m_cluster = cluster;
@@ -89,9 +77,7 @@ void ClusterMap::setCluster(const ClusterStatus &cluster)
         setCurrent({});
     if (indexOf(m_hovered) < 0)
         m_hovered.clear();
-    updatePicture(first ? Transition::Immediate : Transition::Animated);
-    updateToolTip();
-    placeButtons();
+    refresh();
 }
 
 void ClusterMap::clear()
@@ -111,7 +97,7 @@ void ClusterMap::setAge(std::optional<std::chrono::seconds> age)
     const bool other = m_age.has_value() != age.has_value();
     m_age = age;
     if (other)
-        updatePicture(Transition::Animated);
+        updatePicture();
     update(legend().toAlignedRect());
 }
 
@@ -124,13 +110,8 @@ void ClusterMap::setCurrent(const QByteArray &id)
     m_current = known;
     if (index >= 0)
         scrollToMember(index);
-    updatePicture(Transition::Immediate);
+    updatePicture();
     Q_EMIT currentChanged(m_current);
-}
-
-bool ClusterMap::isAnimating() const
-{
-    return m_transition->state() == QAbstractAnimation::Running;
 }
 
 void ClusterMap::setZoom(double zoom)
@@ -222,26 +203,9 @@ MapFrame ClusterMap::frame() const
     return frame;
 }
 
-void ClusterMap::updatePicture(Transition transition)
+void ClusterMap::updatePicture()
 {
-    MapPicture picture = m_cluster ? composeMap(*m_cluster, frame()) : MapPicture();
-    if (isAnimating() && transition == Transition::Animated && !differsNoticeably(m_picture, picture)) {
-        m_picture = std::move(picture); // The running animation continues and ends with the new picture.
-        return;
-    }
-    // Duration from the platform's style. It is 0 if the user has turned off animations.
-    const int duration = style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, this);
-    const bool smooth
-        = transition == Transition::Animated && duration > 0 && isVisible() && differsNoticeably(m_picture, picture);
-    m_transition->stop();
-    m_before = m_shown;
-    m_picture = std::move(picture);
-    if (smooth) {
-        m_transition->setDuration(std::min(2 * duration, 400));
-        m_transition->start();
-    } else {
-        m_shown = m_picture;
-    }
+    m_picture = m_cluster ? composeMap(*m_cluster, frame()) : MapPicture();
     update();
 }
 
@@ -264,7 +228,7 @@ void ClusterMap::mouseMoveEvent(QMouseEvent *event)
         const QPointF limit(sea().width() * (m_zoom - 1) / 2 + 40, sea().height() * (m_zoom - 1) / 2 + 40);
         m_pan = {std::clamp(m_pan.x(), -limit.x(), limit.x()), std::clamp(m_pan.y(), -limit.y(), limit.y())};
         setCursor(Qt::ClosedHandCursor);
-        updatePicture(Transition::Immediate);
+        updatePicture();
         return;
     }
     const int member = memberAt(event->position());
@@ -299,10 +263,9 @@ void ClusterMap::wheelEvent(QWheelEvent *event)
     event->accept();
 }
 
-/// Shows the present state at once.
 void ClusterMap::refresh()
 {
-    updatePicture(Transition::Immediate);
+    updatePicture();
     updateToolTip();
     placeButtons();
 }
@@ -337,7 +300,7 @@ void ClusterMap::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     const MapFrame frame = this->frame();
-    paintMap(painter, m_shown, frame, {m_current, m_hovered});
+    paintMap(painter, m_picture, frame, {m_current, m_hovered});
     if (m_age)
         paintAge(painter, frame);
     else

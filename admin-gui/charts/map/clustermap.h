@@ -11,7 +11,6 @@
 #include <optional>
 
 class QToolButton;
-class QVariantAnimation;
 
 namespace nesoi
 {
@@ -39,13 +38,10 @@ public:
     void setCurrent(const QByteArray &id); ///< Selects a member. Empty or unknown: none.
     [[nodiscard]] QByteArray current() const { return m_current; }
 
-    [[nodiscard]] bool isAnimating() const;
-
     [[nodiscard]] double zoom() const { return m_zoom; }
     void setZoom(double zoom); ///< Sets the zoom factor, from 1 (shows everything) to maxZoom.
     static constexpr double maxZoom = 8;
 
-    /// Returns the final picture, even during an animation.
     [[nodiscard]] const MapPicture &picture() const { return m_picture; }
 
     [[nodiscard]] QSize sizeHint() const override;
@@ -63,15 +59,13 @@ protected:
     void wheelEvent(QWheelEvent *event) override;
 
 private:
-    enum class Transition : quint8 { Immediate, Animated };
-
     [[nodiscard]] MapFrame frame() const;
     [[nodiscard]] QRectF sea() const;
     [[nodiscard]] QRectF legend() const;
     [[nodiscard]] QRectF besideButtons() const; ///< Returns the part of the legend that the buttons leave free.
     [[nodiscard]] int memberAt(QPointF place) const; ///< Returns the index of a member, or −1 if there is none.
     [[nodiscard]] int indexOf(const QByteArray &id) const;
-    void updatePicture(Transition transition);
+    void updatePicture();
     void refresh();
     void retranslate();
     void placeButtons();
@@ -83,9 +77,6 @@ private:
     std::optional<ClusterStatus> m_cluster;
     std::optional<std::chrono::seconds> m_age;
     MapPicture m_picture; ///< The picture of m_cluster.
-    MapPicture m_before; ///< The picture at the beginning of the animation.
-    MapPicture m_shown; ///< The picture on the screen: between m_before and m_picture.
-    QVariantAnimation *m_transition;
 
     QByteArray m_current;
     QByteArray m_hovered;

@@ -39,6 +39,7 @@ void paintLink(QPainter &painter, const LinkPicture &link)
     painter.setOpacity(link.opacity);
     painter.setPen(pen);
     painter.drawLine(link.start, link.end);
+    painter.setOpacity(1);
 }
 
 void paintLinkLabel(QPainter &painter, const LinkPicture &link, const MapFrame &frame)
@@ -52,6 +53,7 @@ void paintLinkLabel(QPainter &painter, const LinkPicture &link, const MapFrame &
     painter.setPen(frame.stale ? frame.theme.mutedText : frame.theme.warning);
     painter.setFont(statusFont(frame.font));
     painter.drawText(*link.label, Qt::AlignCenter, link.text);
+    painter.setOpacity(1);
 }
 
 QColor gold(const ChartTheme &theme)
@@ -112,7 +114,6 @@ void paintIsland(QPainter &painter, const IslandPicture &island, const MapFrame 
     const auto scaled = [&](double factor) { return QTransform::fromScale(factor, factor).map(shape); };
     painter.save();
     painter.translate(island.place);
-    painter.setOpacity(island.opacity);
 
     painter.setPen(Qt::NoPen);
     if (island.shallows) {
@@ -150,7 +151,6 @@ void paintIsland(QPainter &painter, const IslandPicture &island, const MapFrame 
 
 void paintSigns(QPainter &painter, const IslandPicture &island, const MapFrame &frame)
 {
-    painter.setOpacity(island.opacity);
     const double size = std::clamp(island.radius * 0.32, 5.5, 12.0);
     if (island.leader)
         paintCrown(painter, island.place - QPointF(0, island.radius * 0.98), size,
@@ -171,7 +171,6 @@ void paintLabel(QPainter &painter, const IslandPicture &island, const MapFrame &
     if (!island.label)
         return;
     const ChartTheme &theme = frame.theme;
-    painter.setOpacity(island.opacity);
     // A translucent background keeps the text readable if a link crosses it.
     QColor background = theme.sea;
     background.setAlphaF(0.78F);

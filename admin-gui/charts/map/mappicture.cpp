@@ -298,78 +298,11 @@ private:
     MapPicture m_picture;
 };
 
-IslandPicture mix(const IslandPicture &first, const IslandPicture &second, double share)
-{
-    IslandPicture island = second;
-    island.place = first.place + (second.place - first.place) * share;
-    island.radius = first.radius + (second.radius - first.radius) * share;
-    island.land = mixed(first.land, second.land, share);
-    island.coast = mixed(first.coast, second.coast, share);
-    island.opacity = first.opacity + (second.opacity - first.opacity) * share;
-    if (island.label)
-        island.label->translate(island.place - second.place);
-    return island;
-}
-
-LinkPicture mix(const LinkPicture &first, const LinkPicture &second, double share)
-{
-    LinkPicture link = second;
-    link.start = first.start + (second.start - first.start) * share;
-    link.end = first.end + (second.end - first.end) * share;
-    link.color = mixed(first.color, second.color, share);
-    link.width = first.width + (second.width - first.width) * share;
-    link.opacity = first.opacity + (second.opacity - first.opacity) * share;
-    return link;
-}
-
-/// Interpolates between items with the same `key`. Items that only one list contains are faded in or out.
-template <typename T, typename Key>
-QList<T> mixLists(const QList<T> &first, const QList<T> &second, double share, Key key)
-{
-    QList<T> list;
-    for (const T &item : first) {
-        if (std::ranges::find(second, item.*key, key) == second.end()) {
-            list << item;
-            list.last().opacity *= 1 - share;
-        }
-    }
-    for (const T &item : second) {
-        const auto before = std::ranges::find(first, item.*key, key);
-        if (before != first.end()) {
-            list << mix(*before, item, share);
-        } else {
-            list << item;
-            list.last().opacity *= share;
-        }
-    }
-    return list;
-}
-
 } // namespace
 
 MapPicture composeMap(const ClusterStatus &cluster, const MapFrame &frame)
 {
     return Composer(cluster, frame).compose();
-}
-
-MapPicture between(const MapPicture &first, const MapPicture &second, double progress)
-{
-    if (progress >= 1)
-        return second;
-    return {mixLists(first.links, second.links, progress, &LinkPicture::to),
-            mixLists(first.islands, second.islands, progress, &IslandPicture::id)};
-}
-
-bool differsNoticeably(const MapPicture &first, const MapPicture &second)
-{
-    const auto sameIsland = [](const IslandPicture &a, const IslandPicture &b) {
-        return a.id == b.id && (a.place - b.place).manhattanLength() < 2 && a.coastLine == b.coastLine
-            && a.opacity == b.opacity && a.leader == b.leader && a.entry == b.entry
-            && difference(a.land, b.land) < 0.06;
-    };
-    const auto sameLink = [](const LinkPicture &a, const LinkPicture &b) { return a.to == b.to && a.line == b.line; };
-    return !std::ranges::equal(first.islands, second.islands, sameIsland)
-        || !std::ranges::equal(first.links, second.links, sameLink);
 }
 
 } // namespace nesoi

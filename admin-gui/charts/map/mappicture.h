@@ -27,7 +27,6 @@ struct IslandPicture {
     QColor land;
     QColor coast;
     Coast coastLine = Coast::Solid;
-    double opacity = 1; ///< 0…1. Used to fade members in and out.
     bool shallows = true; ///< Whether shallow water surrounds the island: the member is alive or suspect.
     bool leader = false;
     bool entry = false; ///< The console is connected to this member.
@@ -81,11 +80,5 @@ struct MapFrame {
 };
 
 [[nodiscard]] MapPicture composeMap(const ClusterStatus &cluster, const MapFrame &frame);
-
-/// Interpolates between two pictures. progress: 0 returns the first, 1 the second.
-[[nodiscard]] MapPicture between(const MapPicture &first, const MapPicture &second, double progress);
-
-/// Returns whether the pictures differ enough for an animation. A slightly higher phi does not.
-[[nodiscard]] bool differsNoticeably(const MapPicture &first, const MapPicture &second);
 
 } // namespace nesoi
