@@ -9,6 +9,7 @@
 
 #include <QJsonArray>
 #include <QJsonObject>
+#include <QMap>
 
 #include <algorithm>
 
@@ -50,6 +51,17 @@ QString InstanceRow::siteIn(const WaveLabels &waves) const
 {
     return waves.entries.empty() ? QString::fromUtf8(labels.value(0))
                                  : QString::fromStdString(waves.siteOf(labels).label);
+}
+
+QStringList findLostSites(const QList<InstanceRow> &instances,
+                          const std::function<QString(const InstanceRow &)> &siteOf)
+{
+    QMap<QString, bool> isAlive;
+    for (const InstanceRow &row : instances) {
+        if (const QString site = siteOf(row); row.counts() && !site.isEmpty())
+            isAlive[site] |= !row.isDead() && row.state != InstanceState::Unhealthy;
+    }
+    return isAlive.keys(false);
 }
 
 } // namespace nesoi

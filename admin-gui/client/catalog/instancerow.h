@@ -8,8 +8,9 @@
 #include "instances/hostreport.h"
 
 #include <QByteArrayList>
-#include <QString>
+#include <QStringList>
 
+#include <functional>
 #include <optional>
 #include <tuple>
 
@@ -62,5 +63,9 @@ struct InstanceRow {
     [[nodiscard]] std::tuple<QStringView, bool, QStringView> key() const { return {site, serves() || !counts(), name}; }
     bool operator==(const InstanceRow &) const = default;
 };
+
+/// Returns the sites in which all instances that count are dead or unhealthy.
+[[nodiscard]] QStringList findLostSites(const QList<InstanceRow> &instances,
+                                        const std::function<QString(const InstanceRow &)> &siteOf);
 
 } // namespace nesoi

@@ -57,21 +57,6 @@ int rankOfProblem(const AttentionProblem &problem)
     return problem.isProblem() && !problem.isOneOf({TokenExpiring, CertificateExpiring, MixedReleases}) ? 4 : 5;
 }
 
-/// Returns the sites in which instances have failed, and none is left.
-QStringList findLostSites(const QList<InstanceRow> &instances, const WaveLabels &waves)
-{
-    using enum InstanceState;
-    QMap<QString, bool> isLost;
-    for (const InstanceRow &row : instances) {
-        const QString site = row.siteIn(waves);
-        const bool hasFailed
-            = row.state == Silent || row.state == Crashed || row.state == Unhealthy || row.state == TokenRefused;
-        if (!site.isEmpty() && row.state != Stopped && !row.isOutOfService)
-            isLost[site] = hasFailed && isLost.value(site, true);
-    }
-    return isLost.keys(true);
-}
-
 QList<AttentionProblem> groupEntries(const QList<AttentionEntry> &entries)
 {
     ConfigValue status{ConfigValue::Type::Object, {}, {{.type = ConfigValue::Type::Array, .key = "entries"}}};
@@ -193,7 +178,8 @@ void StatusWatch::updateOwnDetails()
             if (const Policy *policy = m_policies->find(path); policy && !policy->waves.isEmpty())
                 waves = WaveLabels::parse(policy->waves.toStdString());
         }
-        if (const QStringList sites = findLostSites(facts.instances->report().instances, waves); !sites.isEmpty())
+        const auto siteOf = [&waves](const InstanceRow &row) { return row.siteIn(waves); };
+        if (const QStringList sites = findLostSites(facts.instances->report().instances, siteOf); !sites.isEmpty())
             own[service][u"lost_sites"] = QJsonArray::fromStringList(sites);
     }
     if (std::exchange(m_ownDetails, own) != own)

@@ -182,15 +182,10 @@ void InstancesTab::showProblems()
 /// Names the sites in which all instances are dead or unhealthy, unless that is true of the whole application.
 QString InstancesTab::lostSitesText() const
 {
-    QMap<QString, bool> sites; // Whether they are alive
-    for (const InstanceRow &row : m_instances.rows()) {
-        if (row.counts() && !row.site.isEmpty() && !m_instances.report().isDown)
-            sites[row.site] |= !row.isDead() && row.state != InstanceState::Unhealthy;
-    }
-    const QStringList lost = sites.keys(false);
+    const QStringList lost = findLostSites(m_instances.rows(), &InstanceRow::site);
     //: %1: names of sites, such as data centres.
     const QString text = tr("%Ln site(s) without a live instance: %1.", nullptr, int(lost.size()));
-    return lost.isEmpty() ? QString() : text.arg(joinFirst(lost, u", "_s, 3));
+    return lost.isEmpty() || m_instances.report().isDown ? QString() : text.arg(joinFirst(lost, u", "_s, 3));
 }
 
 void InstancesTab::showTurns()
