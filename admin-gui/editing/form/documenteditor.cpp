@@ -141,10 +141,10 @@ bool DocumentEditor::showsFiles() const
 void DocumentEditor::maskSecrets()
 {
     const bool mayHaveSecrets = m_path.kind() != ResourceKind::Token && m_path.kind() != ResourceKind::Policy;
+    const QWidget *view = currentWidget();
+    const bool isOwnView = view == m_json || view == m_form || view == m_configuration;
     if (QWidget *box = cornerWidget())
-        box->setVisible(
-            mayHaveSecrets
-            && (currentIndex() == 0 || currentWidget() == m_json || currentWidget()->findChild<DocumentEditor *>()));
+        box->setVisible(mayHaveSecrets && (isOwnView || view->findChild<DocumentEditor *>()));
     const auto cover = [&](JsonEditor &editor, const EditorMasker &masker) {
         SecretCover::set(editor.pane(), m_showsSecrets || !mayHaveSecrets ? std::nullopt : std::optional(masker));
     };
