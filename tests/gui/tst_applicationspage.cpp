@@ -196,12 +196,15 @@ void ApplicationsPageTest::tabMovesTheFocus()
     QVERIFY(f.view().hasFocus());
     QTest::keyClick(&f.view(), Qt::Key_Backtab);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Backtab);
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Backtab);
     QStringList passed;
-    for (int i = 0; i < 4; ++i) {
+    for (int i = 0; i < 5; ++i) {
         passed << QApplication::focusWidget()->objectName();
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     }
-    QCOMPARE(passed, (QStringList{u"applicationFilter"_s, u"applicationCreate"_s, u"applicationList"_s, u"more"_s}));
+    QCOMPARE(passed,
+             (QStringList{u"applicationFilter"_s, u"applicationCreate"_s, u"applicationFailing"_s, u"applicationList"_s,
+                          u"more"_s}));
     QVERIFY(qobject_cast<QTabBar *>(QApplication::focusWidget()));
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     QVERIFY(f.config().pane().hasFocus());

@@ -562,7 +562,8 @@ void RolloutsTest::hurriesAWriteIfThePolicyAllowsIt()
     review.setReason(u"outage"_s);
     takePicture(review.dialog(), u"instances-hurry"_s);
     QVERIFY(review.send());
-    QCOMPARE(QJsonDocument::fromJson(f.rest().get("/app/shop/history").body)[0][u"emergency"].toBool(), true);
+    QCOMPARE(QJsonDocument::fromJson(f.rest().get("/app/shop/history").body)[0][u"bypass"].toString(),
+             u"restart-limit"_s);
     QVERIFY(f.waitForText(u"Stored version on 3 of 3"_s));
     QCOMPARE(third.file(), "max: 30\n"_ba);
 }

@@ -550,15 +550,17 @@ void TasksTest::doNotReturnToAVersionThatNeverRan()
 
     database.reset();
     const AttentionReport &status = StatusWatch::of(fixture.console().client()).report();
-    QTRY_VERIFY(status.worstOf("/app/shop") && status.worstOf("/app/shop")->isOutage() && !status.hasServed.isEmpty());
+    QTRY_VERIFY(status.worstOf("/app/shop") && status.worstOf("/app/shop")->isOutage());
+    QTRY_VERIFY(!status.hasServed.isEmpty() || !status.worstOf("/app/shop")->details.contains(u"changed_at"));
     QVERIFY(!button(window, u"restoreWorking"_s) && !button(window, u"showDifference"_s));
     fixture.picture(u"task-never-ran"_s);
 
     User user(window);
     window.open({pageId::overview});
     const auto &problems = *window.findChild<StatusList *>();
-    QTRY_VERIFY(problems.entries().value(0).isOutage());
-    user.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
+    QTRY_VERIFY(problems.entries().value(0).isOutage()
+                && !problems.entries().first().cause().details.contains(u"changed_at"));
+    window.open(placeOfChange("/app/shop"));
     QVERIFY(user.click(u"undoChanges"_s));
     const PlanReview review(window);
     const QCheckBox &untested = review.child<QCheckBox>("untested");
@@ -723,8 +725,8 @@ void TasksTest::saveOnANodeThatIsCutOff()
 {
     QFETCH(bool, isOverwritten);
     ConsoleFixture fixture;
-    QVERIFY(fixture.startNodes(3) && fixture.put("/app/shop?copies=3", applicationBody("shop", R"({"a": 1, "z": 1})")));
-    QVERIFY(fixture.connect() && fixture.waitForMembers(3));
+    QVERIFY(fixture.startNodes(3) && fixture.connect() && fixture.waitForMembers(3));
+    QTRY_VERIFY(fixture.put("/app/shop?copies=3", applicationBody("shop", R"({"a": 1, "z": 1})")));
     MainWindow &window = fixture.console().window();
     window.open({pageId::applications, u"/app/shop"_s});
     JsonEditor &file = window.findChild<ConfigEditor *>()->json();

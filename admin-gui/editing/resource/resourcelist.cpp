@@ -119,6 +119,7 @@ void ResourceList::createLayout()
 void ResourceList::addBelowFilter(QWidget *widget, Qt::Alignment alignment)
 {
     m_top->addWidget(widget, 0, alignment);
+    setTabOrder(m_create, widget);
 }
 
 void ResourceList::setWidths(int stretched, const QList<int> &fitted)
