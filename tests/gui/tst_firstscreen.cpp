@@ -211,10 +211,7 @@ void FirstScreenTest::smallWindowsKeepNamesAndButtons()
               Place{pageId::policies, u"/policies/prod"_s}, Place{pageId::applications}}) {
             window.open(place);
             fixture.picture(u"width-%1-%2"_s.arg(size.width()).arg(place.page));
-            const auto fits = [&window] { return squeezedButtons(window).isEmpty(); };
-            QVERIFY2(QTest::qWaitFor(fits, 1500)
-                         || (qWarning() << "SQUEEZED" << size << place.page << squeezedButtons(window), true),
-                     "");
+            QTRY_COMPARE(squeezedButtons(window).join(u'|'), QString());
         }
         QTRY_COMPARE(title.text(), title.fullText());
         QTRY_VERIFY(browser.list().view().columnWidth(ApplicationModel::Name) > 130);

@@ -49,7 +49,6 @@
 #include <QTreeWidget>
 
 #include <array>
-#include <csignal>
 
 namespace tst_tasks
 {
@@ -736,17 +735,23 @@ void TasksTest::saveOnANodeThatIsCutOff()
     const PlanReview review(window);
 
     // The two sides of the partition never run at the same time.
-    const std::array numbers{fixture.node(1).port(), fixture.node(2).port()};
-    fixture.node(1).kill();
-    fixture.node(2).kill();
-    const std::array ports{ReservedPort(numbers[0]), ReservedPort(numbers[1])};
+    std::array<std::optional<ReservedPort>, 3> ports;
+    const auto stop = [&](int index) {
+        const quint16 port = fixture.node(index).port();
+        fixture.node(index).kill();
+        ports.at(size_t(index)).emplace(port);
+    };
+    const auto restart = [&](int index) {
+        return fixture.node(index).start(
+            clusterOptions({}, {u"--port"_s, QString::number(ports.at(size_t(index))->number())}));
+    };
+    stop(1);
+    stop(2);
     QVERIFY(review.send());
     QTRY_VERIFY(fixture.isBannerShown(u"Saved only on a node that is cut off"_s));
     fixture.picture(u"task-saved-cut-off"_s);
-    fixture.node(0).suspend();
-    for (const int index : {1, 2})
-        QVERIFY(fixture.node(index).start(
-            clusterOptions({}, {u"--port"_s, QString::number(ports.at(size_t(index) - 1).number())})));
+    stop(0);
+    QVERIFY(restart(1) && restart(2));
     const QString warning = u"Your change of /app/shop"_s;
     QTRY_VERIFY(fixture.isBannerShown(warning + u" was saved only"_s));
     QVERIFY(file.text().contains("mine") && button(window, u"discard"_s));
@@ -754,7 +759,7 @@ void TasksTest::saveOnANodeThatIsCutOff()
     RestClient other(fixture.node(1).port());
     if (isOverwritten)
         QCOMPARE(other.put("/app/shop", applicationBody("shop", R"({"a": 1, "z": "theirs"})")).status, 200);
-    fixture.node(0).signal(SIGCONT);
+    QVERIFY(restart(0));
     if (isOverwritten) {
         QTRY_VERIFY(fixture.isBannerShown(warning + u" was overwritten"_s));
         fixture.picture(u"task-overwritten"_s);

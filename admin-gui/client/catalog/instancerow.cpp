@@ -58,7 +58,8 @@ QStringList findLostSites(const QList<InstanceRow> &instances,
 {
     QMap<QString, bool> isAlive;
     for (const InstanceRow &row : instances) {
-        if (const QString site = siteOf(row); row.counts() && !site.isEmpty())
+        if (const QString site = siteOf(row);
+            !site.isEmpty() && row.state != InstanceState::Stopped && !row.isOutOfService)
             isAlive[site] |= !row.isDead() && row.state != InstanceState::Unhealthy;
     }
     return isAlive.keys(false);

@@ -64,7 +64,7 @@ struct InstanceRow {
     bool operator==(const InstanceRow &) const = default;
 };
 
-/// Returns the sites in which all instances that count are dead or unhealthy.
+/// Returns the sites in which all instances are dead or unhealthy, apart from those that were stopped or taken out.
 [[nodiscard]] QStringList findLostSites(const QList<InstanceRow> &instances,
                                         const std::function<QString(const InstanceRow &)> &siteOf);
 

@@ -54,20 +54,19 @@ void SaveWatch::added(const ResourcePath &path)
     const ClusterStatus &status = m_target.client.status();
     if (extendsDoubt)
         m_doubts.emplace(path, Doubt{m_drafts.unconfirmed()[path]});
-    else if (status.members.size() == 1 && status.self == m_node && m_target.client.isOnline())
+    else if (status.members.size() == 1 && !status.mayBeOutdated() && m_target.client.isOnline())
         m_drafts.removeUnconfirmed(path); // This node is the whole cluster.
 }
 
 void SaveWatch::statusRead(const ClusterStatus &status)
 {
-    const bool isOtherNode = status.self != m_node;
-    m_node = status.mayBeOutdated() ? QByteArray() : status.self;
-    if (isOtherNode || m_node.isEmpty())
+    const bool isOtherNode = std::exchange(m_node, status.self) != status.self;
+    if (isOtherNode || status.mayBeOutdated())
         doubtAll();
-    if (m_node.isEmpty() || (m_drafts.unconfirmed().isEmpty() && m_doubts.empty()))
+    if (m_drafts.unconfirmed().isEmpty() && m_doubts.empty())
         return;
     const bool hasHeard = hasHeardFromAll(status);
-    if (hasHeard || m_heartbeats.isEmpty()) {
+    if (hasHeard || (m_heartbeats.isEmpty() && !status.mayBeOutdated())) {
         for (const MemberStatus &member : status.members)
             m_heartbeats[member.id] = member.heartbeat;
     }

@@ -20,7 +20,7 @@ namespace nesoi
 ///
 /// A node needs some seconds to notice that it is cut off. So a save is confirmed only when its node has heard from all
 /// live members since then. If the node turns out to be cut off, or the console leaves it, the watch looks for the
-/// saved version on a node that is not cut off.
+/// saved version on the next node, or after the partition.
 class SaveWatch : public QObject
 {
     Q_OBJECT
@@ -53,7 +53,7 @@ private:
     PlanTarget m_target;
     Drafts &m_drafts;
     std::function<void(const Place &)> m_open;
-    QByteArray m_node; ///< Id of the node that the console uses. Empty if it may have been cut off just now.
+    QByteArray m_node; ///< Id of the node that the console uses.
     QHash<QByteArray, qint64>
         m_heartbeats; ///< Of the members, since the last save or confirmation. Empty: not read yet.
     std::map<ResourcePath, Doubt> m_doubts;

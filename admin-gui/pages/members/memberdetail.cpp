@@ -40,7 +40,7 @@ MemberDetail::MemberDetail(QAction &connectHere, QAction &compare, QAction &copy
                           m_more, m_hints}),
                boxRow(8, {m_connect, m_compare, m_copy, freeSpace})},
               this)
-        ->setContentsMargins(16, 12, 16, 14);
+        ->setContentsMargins(10, 12, 10, 14);
     showNone();
     setHints({});
 }
