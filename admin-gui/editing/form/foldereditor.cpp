@@ -39,9 +39,9 @@ namespace
 {
 
 /// Unlike fileOfEntry(), this also works if the user has typed a character that the encoding lacks.
-const ConfigValue &textOfEntry(const ConfigValue &entry)
+const ConfigValue *textOfEntry(const ConfigValue &entry)
 {
-    return entry.find("text") ? entry.at("text") : entry;
+    return entry.find("text") ? entry.find("text") : &entry;
 }
 
 ConfigFormat formatOfEntry(const ConfigValue &entry)
@@ -140,7 +140,7 @@ void FolderEditor::refresh()
     if (text.isEmpty() && json.isChecking()) // The ConfigEditor is about to show another version.
         return m_shownPath.clear();
     m_entries = parseJsonOrNull(asStd(text));
-    const auto hasText = [](const ConfigValue &entry) { return textOfEntry(entry).type == ConfigValue::Type::String; };
+    const auto hasText = [](const ConfigValue &entry) { return textOfEntry(entry)->type == ConfigValue::Type::String; };
     setVisible(m_entries.type == ConfigValue::Type::Object && !m_entries.children.empty()
                && std::ranges::all_of(m_entries.children, hasText));
     json.setVisible(isHidden());
@@ -148,7 +148,7 @@ void FolderEditor::refresh()
     if (isHidden())
         return m_shownPath.clear();
     const ConfigValue &entry = m_entries.find(m_path) ? m_entries.at(m_path) : m_entries.children.front();
-    const QByteArray content = toByteArray(textOfEntry(entry).text);
+    const QByteArray content = toByteArray(textOfEntry(entry)->text);
     m_path = entry.key;
     m_file->setReadOnly(false);
     m_file->setFormat(formatOfEntry(entry));

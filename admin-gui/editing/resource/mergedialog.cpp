@@ -29,7 +29,7 @@ namespace
 
 /// Returns the value that was changed. If both were, mine counts.
 template <typename Value>
-Value mergedValue(Value base, Value mine, Value theirs)
+Value mergedValue(const Value &base, const Value &mine, const Value &theirs)
 {
     return mine == base ? theirs : mine;
 }
