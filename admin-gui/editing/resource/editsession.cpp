@@ -176,7 +176,7 @@ void EditSession::processVersion(const ResourceSnapshot &theirs)
     else if (!m_state.isEdited)
         showVersion(theirs);
     else if (theirs.text == canonicalJson(text, m_state.path->text()))
-        setBase(theirs, theirs.text);
+        takeAsSaved(theirs);
     else
         m_state.theirs = theirs;
     if (!m_state.isEdited)
@@ -185,6 +185,14 @@ void EditSession::processVersion(const ResourceSnapshot &theirs)
     Q_EMIT read(theirs);
     if (m_context.drafts.takeReviewRequest(*m_state.path))
         save();
+}
+
+/// The node already has the edited text, but it may be the only one.
+void EditSession::takeAsSaved(const ResourceSnapshot &version)
+{
+    m_context.drafts.addUnconfirmed(*m_state.path,
+                                    {.base = *m_state.base, .text = version.text, .savedEtag = version.etag});
+    setBase(version, version.text);
 }
 
 void EditSession::resourceGone()

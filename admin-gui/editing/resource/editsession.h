@@ -81,6 +81,7 @@ private:
     void send(bool rollsOut);
     void mergeAndSend(bool rollsOut);
     void processVersion(const ResourceSnapshot &theirs);
+    void takeAsSaved(const ResourceSnapshot &version);
     void resourceGone();
     void afterSchema(const std::function<void()> &show);
     void readAuthor(const ResourceSnapshot &version);
