@@ -141,7 +141,7 @@ void RolloutView::showState()
     m_state->setText(texts.state);
     m_failure->showText(texts.failure);
     m_risks->showText(texts.risks.join(u'\n'));
-    m_details->setText(texts.details.join(u'\n'));
+    m_details->setText(texts.details.join(u' '));
     showHint(isActive ? texts.state : QString());
     showProgress();
     enableActions();
