@@ -142,7 +142,7 @@ void DocumentEditor::maskSecrets()
 {
     const bool mayHaveSecrets = m_path.kind() != ResourceKind::Token && m_path.kind() != ResourceKind::Policy;
     const QWidget *view = currentWidget();
-    const bool isOwnView = view == m_json || view == m_form || view == m_configuration;
+    const bool isOwnView = currentIndex() == 0 || view == m_json || view == m_form;
     if (QWidget *box = cornerWidget())
         box->setVisible(mayHaveSecrets && (isOwnView || view->findChild<DocumentEditor *>()));
     const auto cover = [&](JsonEditor &editor, const EditorMasker &masker) {
