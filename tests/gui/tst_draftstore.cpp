@@ -356,6 +356,7 @@ void DraftStoreTest::credentialsNeverReachTheFile()
         Window window(folder.path());
         window.drafts.put(hook, {{text, "\"1\""}, text, {}, {u"secret hunter2"_s}});
         window.drafts.addUnconfirmed(hook, {{}, text});
+        window.drafts.put(*ResourcePath::parse("/prefix-hooks/app.prod-/ci"), {{}, text});
     }
     QVERIFY2(!textsIn(folder.path()).contains("hunter2"), textsIn(folder.path()).constData());
     const Window next(folder.path());

@@ -42,7 +42,7 @@ QString withoutCredentials(QString text)
 
 QJsonObject draftToJson(const ResourcePath &path, const Draft &draft)
 {
-    const bool hasCredentials = path.kind() == ResourceKind::Hook || path.kind() == ResourceKind::Token;
+    const bool hasCredentials = isHookKind(path.kind()) || path.kind() == ResourceKind::Token;
     const auto textOf = [hasCredentials](const QByteArray &text) {
         return hasCredentials ? withoutCredentials(QString::fromUtf8(text)) : QString::fromUtf8(text);
     };
