@@ -6,6 +6,7 @@
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/form/patchbar.h"
+#include "editing/resource/mergedialog.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
@@ -254,6 +255,9 @@ void PatchesTest::anEditThatNoPatchCanHoldStaysADraft()
     QTRY_COMPARE(f.file().text(), invalid);
     QTRY_COMPARE(f.selector().currentText(), u"us"_s);
     QVERIFY(f.editor->isEdited() && !f.editor->isValid() && f.bannerTexts().isEmpty());
+    f.rest().put("/app/shop", applicationWith("yaml", "a: 1\nb: 1\nc: 1\n", R"({"us":{"a":2}})"));
+    QTRY_VERIFY(click(f.window, u"Merge…"_s));
+    QVERIFY(!f.editor->findChild<MergeDialog *>());
     f.file().replaceText("a: 3\nb: 7\n");
     QVERIFY(f.editor->isValid() && f.drafts.find(shop)->held.label.isEmpty());
     QVERIFY(f.editor->document().contains("area") && f.editor->document().contains(R"("b": 7)"));

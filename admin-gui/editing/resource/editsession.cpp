@@ -486,6 +486,8 @@ void EditSession::mergeAndSend(bool rollsOut)
     const QByteArray mine = m_document.text();
     if (!m_state.theirs || !m_state.isEdited)
         return;
+    if (m_document.holdsText()) // It lacks their changes, so its patch would undo them for the label.
+        return m_document.goToError();
     const ResourceSnapshot theirs = *m_state.theirs;
     auto *dialog = new MergeDialog(
         {m_state.base->text, mine, theirs.text, schema()}, QString::fromLatin1(m_state.path->text()),
