@@ -2246,7 +2246,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Take theirs</source>
         <extracomment>Button: replaces the user&apos;s own text with the one of another user.</extracomment>
-        <translation>Fremde Version übernehmen</translation>
+        <translation>Fremde nehmen</translation>
     </message>
     <message>
         <source>This application has no schema yet</source>

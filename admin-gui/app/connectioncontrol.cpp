@@ -239,7 +239,8 @@ void ConnectionControl::showFailOverBanner(const ConnectionState &state)
         banner.text = tr("Now connected to %1, because %2 no longer responds.");
     }
     banner.text = banner.text.arg(state.node.toText(), before.node.toText());
-    banner.reason = before.reason;
+    // The reason of a failed search may be about the node that responds now.
+    banner.reason = before.phase == ConnectionState::Phase::Offline ? QString() : before.reason;
     banner.key = failOverKey;
     banner.lifetime = 10s;
     m_window.banners().post(banner);

@@ -41,10 +41,14 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
 {
     for (const auto &source : m_commands)
         m_window.commandPalette().addSource(*source);
+    const auto placeOfText = [this](const QString &text) { // The resource of a draft may have been deleted.
+        const auto path = ResourcePath::parse(text.toLatin1());
+        return path && m_drafts.contains(*path) ? placeOf(*path) : placeOfUnlistedPath(text);
+    };
     m_window.commandPalette().setTextCommand({
         .title =
-            [this](const QString &text) {
-                if (m_client.state().phase != ConnectionState::Phase::Idle && placeOfUnlistedPath(text))
+            [this, placeOfText](const QString &text) {
+                if (m_client.state().phase != ConnectionState::Phase::Idle && placeOfText(text))
                     //: Entry of the command palette. %1 is a path, such as /tokens/shop.
                     return tr("Go to %1").arg(text);
                 //: Entry of the command palette: searches the contents of all resources for the text that was typed.
@@ -53,8 +57,8 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
                     : tr("Search for “%1” in contents").arg(text);
             },
         .run =
-            [this](const QString &text) {
-                m_window.open(placeOfUnlistedPath(text).value_or(Place{pageId::search, text}));
+            [this, placeOfText](const QString &text) {
+                m_window.open(placeOfText(text).value_or(Place{pageId::search, text}));
             },
         .warning = [this] { return RightsNotice::text(m_client, "/"); },
     });

@@ -219,6 +219,7 @@ void FolderEditor::askForPath(bool isNewFile)
         m_file->setFocus();
     });
     field->selectAll();
+    field->setFocus();
     dialog->open();
 }
 

@@ -206,7 +206,9 @@ void OverviewPage::addFirstStep(const QString &page, const QString &action, cons
         hint->setText(shown.at(1));
         button->setText(shown.at(2));
         button->setEnabled(m_context.client.mayWriteSome("/"));
-        command->setText(u"nesoi "_s + shown.at(3).arg(u"--node "_s + m_context.client.state().node.toText()));
+        const bool needsContext = !m_context.client.credentials().token.isEmpty();
+        const QString node = u"--node "_s + m_context.client.state().node.toText();
+        command->setText(u"nesoi "_s + shown.at(3).arg(needsContext ? u"--context-file admin.context"_s : node));
         command->setCursorPosition(0);
         command->setAccessibleName(shown.at(0));
         copy->setText(tr("Copy the Command"));

@@ -20,6 +20,7 @@
 #include <QComboBox>
 #include <QCompleter>
 #include <QLineEdit>
+#include <QScreen>
 
 #include <algorithm>
 #include <utility>
@@ -71,7 +72,7 @@ TokenPresetFields::TokenPresetFields(const PageContext &context, const QString &
     keepTranslated(*this, [this] { retranslate(); });
     setFocusProxy(m_role);
     dialog.addAbove(this);
-    dialog.resize(760, 660);
+    dialog.resize(QSize(760, 660).boundedTo(dialog.screen()->availableSize() - QSize(8, 44))); // It is open already.
     setTabOrder(m_role, m_application);
     setTabOrder(m_application, m_service);
     setTabOrder(m_service, m_withSecrets);
