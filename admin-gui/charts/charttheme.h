@@ -31,17 +31,13 @@ struct ChartTheme {
 
     [[nodiscard]] static ChartTheme of(const QPalette &palette);
 
-    /// Returns the colour for a value of phi, from calm (0) to alarm (alarmPhi and above). Equal differences of phi
-    /// look equally large, because the colours are interpolated in OKLab (Ottosson 2020). The contrast to the sea grows
-    /// with phi, so colour-blind users can read the scale, too.
+    /// Returns the colour for a value of phi, from calm (0) to alarm (alarmPhi and above). The contrast to the sea
+    /// grows with phi, so colour-blind users can read the scale, too.
     [[nodiscard]] QColor phi(double value) const;
     static constexpr double alarmPhi = 8; ///< At this value, a member has almost certainly failed.
 };
 
 [[nodiscard]] QFont statusFont(const QFont &font); ///< Returns the smaller font of numbers and remarks.
 [[nodiscard]] QFont nameFont(const QFont &font); ///< Returns the bold font of names and titles.
-
-/// Returns how different two colours look: their distance in OKLab. 0.02 is just noticeable.
-[[nodiscard]] double difference(const QColor &first, const QColor &second);
 
 } // namespace nesoi

@@ -155,8 +155,8 @@ class ClusterMapTest : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void phiColoursHaveEqualDifferences_data();
-    void phiColoursHaveEqualDifferences();
+    void contrastGrowsWithPhi_data();
+    void contrastGrowsWithPhi();
     void textsHaveEnoughContrast_data();
     void textsHaveEnoughContrast();
 
@@ -191,34 +191,25 @@ private Q_SLOTS:
     void mirrorsTheMapForRightToLeftLanguages();
 };
 
-void ClusterMapTest::phiColoursHaveEqualDifferences_data()
+void ClusterMapTest::contrastGrowsWithPhi_data()
 {
     QTest::addColumn<QPalette>("palette");
     QTest::newRow("light") << lightPalette();
     QTest::newRow("dark") << darkPalette();
 }
 
-void ClusterMapTest::phiColoursHaveEqualDifferences()
+void ClusterMapTest::contrastGrowsWithPhi()
 {
     QFETCH(QPalette, palette);
     const ChartTheme theme = ChartTheme::of(palette);
-    double shortest = 1;
-    double longest = 0;
-    for (double phi = 0; phi < ChartTheme::alarmPhi; phi += 1) {
-        const double step = difference(theme.phi(phi), theme.phi(phi + 1));
-        shortest = std::min(shortest, step);
-        longest = std::max(longest, step);
+    for (double phi = 0; phi < ChartTheme::alarmPhi; phi += 1)
         QVERIFY(contrast(theme.phi(phi + 1), theme.sea) > contrast(theme.phi(phi), theme.sea));
-    }
-    // The distance is a straight line, but the scale has a bend. So one step is slightly shorter than the others.
-    QVERIFY2(longest < 1.35 * shortest, qPrintable(u"%1 %2"_s.arg(shortest).arg(longest)));
-    QVERIFY(shortest > 0.02);
     QCOMPARE(theme.phi(300), theme.phi(ChartTheme::alarmPhi));
 }
 
 void ClusterMapTest::textsHaveEnoughContrast_data()
 {
-    phiColoursHaveEqualDifferences_data();
+    contrastGrowsWithPhi_data();
 }
 
 void ClusterMapTest::textsHaveEnoughContrast()
