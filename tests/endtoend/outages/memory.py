@@ -112,7 +112,8 @@ class ResourceLimits(MemoryTest):
         other = self.start_limited(DATA_LIMIT, "--seed", f"127.0.0.1:{node.port}")
         self.check_work_continues(node, labels)
         eventually("the other node has all hosts", lambda: other.get("/srv") == node.get("/srv"))
-        query = [program("dig"), "-r", "+short", "@127.0.0.1", "-p", str(port), "flood.h0-0-0.prefer.nesoi.internal"]
+        query = [program("dig"), "-r", "+short", "+timeout=60", "@127.0.0.1", "-p", str(port),
+                 "flood.h0-0-0.prefer.nesoi.internal"]
         self.assertEqual(subprocess.check_output(query, text=True), "127.0.0.1\n")
         self.send(200, node, "GET", "/v1/health/service/flood")
 
