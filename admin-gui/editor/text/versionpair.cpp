@@ -56,6 +56,11 @@ ParsedVersion parseForComparing(const ResourcePath &path, const QByteArray &text
     return version;
 }
 
+bool isFolderOrMissing(const ParsedVersion &version)
+{
+    return !version.exists || !folderEntriesOf(version.document).children.empty();
+}
+
 void appendLines(MaskedText &text, const QByteArray &plain, const QByteArray &masked)
 {
     const char *lineEnd = text.plain.isEmpty() || text.plain.endsWith('\n') ? "" : "\n";
@@ -106,6 +111,7 @@ VersionPair::VersionPair(const ResourcePath &path, const QByteArray &before, con
     : m_isApplication(path.kind() == ResourceKind::Application)
     , m_versions{parseForComparing(path, before), parseForComparing(path, after)}
     , m_masker(path, {&m_versions[Before], &m_versions[After]}, schemaText)
+    , m_hasFolder(m_isApplication && std::ranges::all_of(m_versions, isFolderOrMissing))
 {
     for (const Side side : {Before, After}) {
         ParsedVersion &version = m_versions[side];
@@ -123,9 +129,6 @@ VersionPair::VersionPair(const ResourcePath &path, const QByteArray &before, con
                     toByteArray(printIndented(m_masker.secrets().maskedWithSameLines(*config)))};
         }
     }
-    m_hasFolder = m_isApplication && std::ranges::all_of(m_versions, [](const ParsedVersion &version) {
-                      return !version.exists || !folderEntriesOf(version.document).children.empty();
-                  });
     if (!m_hasFolder)
         return;
     const auto &[old, next] = m_versions;

@@ -88,7 +88,7 @@ private:
     VersionMasker m_masker;
     std::array<MaskedText, 2> m_configurations;
     std::map<const ConfigValue *, FolderFile> m_folderFiles; ///< By their entries in both documents
-    bool m_hasFolder = false;
+    bool m_hasFolder;
 };
 
 } // namespace nesoi

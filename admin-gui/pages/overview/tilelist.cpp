@@ -51,6 +51,7 @@ struct TilePainter {
     [[nodiscard]] QRect visual(const QRect &place) const { return QStyle::visualRect(option.direction, card, place); }
 
     /// Returns the width that the text has taken.
+    // NOLINTNEXTLINE(*-use-nodiscard): only a text that others follow needs it.
     int write(const QRect &place, const QString &text, const QColor &colour, Qt::Alignment side = Qt::AlignLeft) const
     {
         const QString shown = painter.fontMetrics().elidedText(text, Qt::ElideRight, place.width());
