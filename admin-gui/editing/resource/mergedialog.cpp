@@ -102,8 +102,8 @@ MergeDialog::MergeDialog(const Texts &texts, QString path, JsonEditor::Check che
     m_view->save(); // Does nothing if the user must decide.
 }
 
-/// Gives all three documents the same files, so that their JSON has no conflict there. A file that one side has changed
-/// and the other one has removed remains a conflict. Returns false if they are no folders.
+/// Gives all three documents the same files, so that their JSON has no conflict there. Returns false if they are no
+/// folders, or if one side has changed a file that the other one has removed. The user must then see the true versions.
 bool MergeDialog::mergeFolders(const Texts &texts)
 {
     std::array documents{parseJsonOrNull(asStd(texts.base)), parseJsonOrNull(asStd(texts.mine)),
@@ -116,8 +116,10 @@ bool MergeDialog::mergeFolders(const Texts &texts)
         const std::optional<ConfigFile> base = fileOfEntry(entries[0].at(file.path));
         const auto &[path, mine, theirs] = file;
         if (mine != base && theirs != base) {
-            if (!mine || !theirs)
-                continue;
+            if (!mine || !theirs) {
+                m_pendingFiles.clear();
+                return false;
+            }
             m_pendingFiles[path] = {base.value_or(ConfigFile{mine->format, mine->encoding}), *mine, *theirs};
         }
         const std::optional<ConfigFile> merged = mergedValue(base, mine, theirs);
