@@ -511,6 +511,10 @@ void RolloutsTest::showsTwelveInstancesBesideARollout()
     sites[0] = u"eu"_s;
     sites[6] = u"us"_s;
     QVERIFY(f.waitForText(u"Rollout in step 1"_s) && f.waitForInstances(InstanceModel::Site, sites));
+    // The rows must fit after everything above them has appeared.
+    QVERIFY(f.waitForText(u"sale · Not in batches"_s) && f.waitForText(u"healthy with the change"_s)
+            && f.waitForText(u"Changed by"_s) && waitFor([&] { return button(*f.page, u"promote"_s); }));
+    QCoreApplication::processEvents();
     takePicture(f.window, u"instances-twelve"_s);
     const auto &list = *f.page->findChild<InstancesTab *>()->findChild<QTreeView *>();
     QTRY_VERIFY(list.viewport()->rect().contains(list.visualRect(list.model()->index(11, InstanceModel::Name))));

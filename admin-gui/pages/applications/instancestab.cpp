@@ -145,7 +145,7 @@ void InstancesTab::refresh()
     const auto hasSite = [](const InstanceRow &row) { return !row.site.isEmpty(); };
     m_list->setColumnHidden(InstanceModel::Site, std::ranges::none_of(m_instances.rows(), hasSite));
     m_list->setColumnHidden(InstanceModel::Patches, !m_instances.hasPatches());
-    m_caveat->setText(caveat());
+    m_caveat->showText(caveat());
     m_editor.views().showTitles();
     showProblems();
     showTurns();
