@@ -3,6 +3,7 @@
 
 #include "consolefixture.h"
 
+#include "offscreen.h"
 #include "pagewindow.h"
 #include "patientclients.h"
 #include "shell/banner/bannerstack.h"
@@ -55,6 +56,7 @@ ConsoleFixture::ConsoleFixture()
     : m_console(std::make_unique<Console>(m_settings, m_appearance, m_language))
 {
     makeClientsPatient();
+    hideOffscreenWarnings();
     new SmallScreenCheck(m_appearance, m_console.get());
     m_appearance.choose(Appearance::Choice::Light);
     m_language.choose(u"en"_s);

@@ -4,6 +4,7 @@
 #include "pagewindow.h"
 
 #include "keyfile.h"
+#include "offscreen.h"
 #include "patientclients.h"
 #include "rejectingproxy.h"
 #include "shell/banner/bannerstack.h"
@@ -32,6 +33,7 @@ PageWindow::PageWindow()
     , m_layout(new QVBoxLayout(&window))
 {
     makeClientsPatient();
+    hideOffscreenWarnings();
     m_layout->setContentsMargins(0, 0, 0, 0);
     m_layout->addWidget(banners);
     window.resize(1100, 700);
