@@ -295,12 +295,13 @@ void OverviewPageTest::blamesOnlyAChangeAfterAVersionThatHasServed()
         Shown shown(node.port());
         const auto &list = shown.part<StatusList>();
         const auto cause = [&list] { return AttentionEntry(list.entries().value(0).cause()); };
-        QTRY_VERIFY(cause().details.contains(u"first_host_at"));
+        const AttentionReport &status = StatusWatch::of(shown.client()).report();
+        QTRY_VERIFY(!status.hasServed.isEmpty() && cause().details.contains(u"changed_at") == hasServed);
         QCOMPARE(StatusTexts::describe(cause()).summary.contains(
                      QRegularExpression(u"/app/shop was changed (just now|.* ago)"_s)),
                  hasServed);
         QCOMPARE(placeOfEntry(cause()).page, hasServed ? pageId::changes : pageId::services);
-        QCOMPARE(StatusWatch::of(shown.client()).report().workingVersionOf("/app/shop") > 0, hasServed);
+        QCOMPARE(status.workingVersionOf("/app/shop") > 0, hasServed);
     }
 }
 

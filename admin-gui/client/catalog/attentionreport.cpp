@@ -21,11 +21,11 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-/// Nodes also blame a change that is older than all instances, although no earlier version has served.
+/// Nodes also blame a change that was made while the service had no host, so that no earlier version was serving.
 void dropBaselessBlame(AttentionEntry &entry)
 {
     using enum StatusSituation;
-    if (!entry.details.contains(u"changed_at") || entry.timeIn(u"first_host_at") <= entry.timeIn(u"changed_at"))
+    if (!entry.details.contains(u"changed_at") || entry.timeIn(u"unused_at") != entry.timeIn(u"changed_at"))
         return;
     for (const QStringView key : {u"changed_at", u"by", u"reason", u"working_version"})
         entry.details.remove(key);

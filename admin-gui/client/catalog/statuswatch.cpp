@@ -114,6 +114,7 @@ void StatusWatch::follow(const std::optional<QByteArray> &path)
     m_path = path;
     m_report = {};
     m_problems.clear();
+    m_unusedChanges.clear();
     restart();
     Q_EMIT changed();
 }
@@ -128,39 +129,20 @@ void StatusWatch::followServices()
 {
     auto before = std::exchange(m_services, {});
     for (const AttentionEntry &entry : std::as_const(m_report.entries)) {
-        const bool isPartial = entry.isOneOf({StatusType::HostsExpired, StatusType::InstancesUnhealthy});
-        const bool blames = entry.details.contains(u"changed_at") || entry.details.contains(u"first_host_at");
-        if (!entry.path.startsWith("/srv/") || (!isPartial && !blames))
+        if (!entry.isOneOf({StatusType::HostsExpired, StatusType::InstancesUnhealthy})
+            || m_services.size() == maxFollowedServices)
             continue;
-        if (m_services.size() == maxFollowedServices && !m_services.contains(entry.path))
-            continue;
-        ServiceFacts &facts = m_services.try_emplace(entry.path, std::move(before[entry.path])).first->second;
-        if (isPartial && !facts.instances) {
-            facts.instances = std::make_unique<StatusWatch>(m_client, Route::Instances);
-            facts.instances->follow(entry.path);
+        auto &instances = m_services.try_emplace(entry.path, std::move(before[entry.path])).first->second;
+        if (!instances) {
+            instances = std::make_unique<StatusWatch>(m_client, Route::Instances);
+            instances->follow(entry.path);
         }
-        if (blames && !facts.history)
-            readFirstHost(entry.path);
     }
-}
-
-void StatusWatch::readFirstHost(const QByteArray &service)
-{
-    const ApiRequest request{.path = "/history", .query = {{"path", service}, {"limit", "500"}}};
-    m_services[service].history
-        = m_http.send(m_client.state().node, request, this, [this, service](const ApiResponse &response) {
-              const QJsonArray versions = QJsonDocument::fromJson(response.body).array();
-              if (response.hasNext || response.lacksHistory || versions.isEmpty()
-                  || versions.last()[u"event"] != QLatin1StringView("created"))
-                  return;
-              m_services[service].firstHostAt = versions.last()[u"updated_at"].toString();
-              updateOwnDetails();
-          });
 }
 
 void StatusWatch::updateOwnDetails()
 {
-    OwnDetails own;
+    OwnDetails own = m_unusedChanges;
     for (const MemberStatus &member : m_client.status().members) {
         const QByteArray path = "/cluster/members/" + member.id;
         if (member.isBeyondPartition())
@@ -168,10 +150,8 @@ void StatusWatch::updateOwnDetails()
         else if (member.id == m_client.status().self && m_client.status().isCutOff)
             own[path][u"is_entry"] = true;
     }
-    for (const auto &[service, facts] : m_services) {
-        if (!facts.firstHostAt.isEmpty())
-            own[service][u"first_host_at"] = facts.firstHostAt;
-        if (!facts.instances || !facts.instances->report().coversResources())
+    for (const auto &[service, instances] : m_services) {
+        if (!instances->report().coversResources())
             continue;
         WaveLabels waves;
         for (const QByteArray &path : m_report.worstOf(service)->subjects) {
@@ -179,7 +159,7 @@ void StatusWatch::updateOwnDetails()
                 waves = WaveLabels::parse(policy->waves.toStdString());
         }
         const auto siteOf = [&waves](const InstanceRow &row) { return row.siteIn(waves); };
-        if (const QStringList sites = findLostSites(facts.instances->report().instances, siteOf); !sites.isEmpty())
+        if (const QStringList sites = findLostSites(instances->report().instances, siteOf); !sites.isEmpty())
             own[service][u"lost_sites"] = QJsonArray::fromStringList(sites);
     }
     if (std::exchange(m_ownDetails, own) != own)
@@ -271,10 +251,14 @@ void StatusWatch::checkWorkingVersions()
     const auto process = [this, entry = *next, key = keyOf(*next)](const ApiResponse &response) {
         if (response.error || response.status == 429 || response.status >= 500)
             return; // The next read() tries again.
-        const QJsonObject hosts = QJsonDocument::fromJson(response.body)[u"resources"].toObject();
+        const QJsonDocument then = QJsonDocument::fromJson(response.body);
+        const QJsonObject hosts = then[u"resources"].toObject();
+        if (response.ok() && hosts.isEmpty() && then[u"gaps"].toArray().isEmpty())
+            m_unusedChanges[entry.path][u"unused_at"] = entry.details[u"changed_at"];
         m_report.hasServed[key] = std::any_of(hosts.begin(), hosts.end(), [&entry](const QJsonValue &host) {
             return host[u"using"][QLatin1StringView(entry.blamedPath())] == entry.details[u"working_version"];
         });
+        updateOwnDetails();
         checkWorkingVersions();
         Q_EMIT changed();
     };

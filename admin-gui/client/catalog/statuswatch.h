@@ -55,15 +55,7 @@ Q_SIGNALS:
     void changed();
 
 private:
-    /// What the status does not say about a service that has a problem.
-    struct ServiceFacts {
-        std::unique_ptr<StatusWatch> instances; ///< Null unless it has lost a part of them.
-        std::optional<RequestHandle> history; ///< Nothing until a change is blamed.
-        QString firstHostAt; ///< When its first host was created. Empty: not known.
-    };
-
     void followServices();
-    void readFirstHost(const QByteArray &service);
     void updateOwnDetails();
     void restart();
     void read();
@@ -80,7 +72,9 @@ private:
     QList<AttentionEntry> m_ownEntries;
     OwnDetails m_ownDetails;
     const PolicyWatch *m_policies = nullptr; ///< Only the shared watch has it, like m_services.
-    std::map<QByteArray, ServiceFacts> m_services; ///< By path.
+    /// The instances of the services that have lost some, by path.
+    std::map<QByteArray, std::unique_ptr<StatusWatch>> m_services;
+    OwnDetails m_unusedChanges; ///< The detail `unused_at` of services.
     QByteArray m_etag;
     RequestHandle m_request;
     RequestHandle m_hostsRequest;
