@@ -2297,6 +2297,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>You can create it again with the text that you see here.</source>
         <translation>Sie können sie mit dem hier gezeigten Text erneut anlegen.</translation>
     </message>
+    <message>
+        <source>This resource does not exist yet. Save it to create it.</source>
+        <translation>Diese Ressource existiert noch nicht. Speichern Sie sie, um sie anzulegen.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ExportDocument</name>
@@ -2481,6 +2485,53 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln ersetzt</numerusform>
             <numerusform>%Ln ersetzt</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::FirstSteps</name>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Eine Konfiguration speichern</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Ziehen Sie eine Konfigurationsdatei auf dieses Fenster, oder wählen Sie eine aus.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Datei wählen…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Einen Dienst registrieren</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Legen Sie hier seinen ersten Host an, oder lassen Sie Ihr Programm sich selbst registrieren.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>Neuer Dienst…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Vorhandene Daten importieren</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Übernehmen Sie den Export eines anderen Nesoi-Clusters.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importieren…</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>Der Befehl wurde kopiert.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Befehl kopieren</translation>
     </message>
 </context>
 <context>
@@ -4183,50 +4234,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%L1 von %Ln Instanz in Ordnung</numerusform>
             <numerusform>%L1 von %Ln Instanzen in Ordnung</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>Der Befehl wurde kopiert.</translation>
-    </message>
-    <message>
-        <source>Copy the Command</source>
-        <translation>Befehl kopieren</translation>
-    </message>
-    <message>
-        <source>Store a configuration</source>
-        <translation>Eine Konfiguration speichern</translation>
-    </message>
-    <message>
-        <source>Drop a configuration file on this window, or choose one.</source>
-        <translation>Ziehen Sie eine Konfigurationsdatei auf dieses Fenster, oder wählen Sie eine aus.</translation>
-    </message>
-    <message>
-        <source>Choose a File…</source>
-        <translation>Datei wählen…</translation>
-    </message>
-    <message>
-        <source>Register a service</source>
-        <translation>Einen Dienst registrieren</translation>
-    </message>
-    <message>
-        <source>Add its first host here, or let your program register itself.</source>
-        <translation>Legen Sie hier seinen ersten Host an, oder lassen Sie Ihr Programm sich selbst registrieren.</translation>
-    </message>
-    <message>
-        <source>New Service…</source>
-        <translation>Neuer Dienst…</translation>
-    </message>
-    <message>
-        <source>Import existing data</source>
-        <translation>Vorhandene Daten importieren</translation>
-    </message>
-    <message>
-        <source>Bring in an export of another Nesoi cluster.</source>
-        <translation>Übernehmen Sie den Export eines anderen Nesoi-Clusters.</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>Importieren…</translation>
     </message>
     <message>
         <source>Nodes</source>

@@ -2297,6 +2297,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>You can create it again with the text that you see here.</source>
         <translation>You can create it again with the text that you see here.</translation>
     </message>
+    <message>
+        <source>This resource does not exist yet. Save it to create it.</source>
+        <translation>This resource does not exist yet. Save it to create it.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ExportDocument</name>
@@ -2481,6 +2485,53 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln replaced</numerusform>
             <numerusform>%Ln replaced</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::FirstSteps</name>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Store a configuration</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Drop a configuration file on this window, or choose one.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Choose a File…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Register a service</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Add its first host here, or let your program register itself.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>New Service…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Import existing data</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Bring in an export of another Nesoi cluster.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Import…</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>The command was copied.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Copy the Command</translation>
     </message>
 </context>
 <context>
@@ -4183,50 +4234,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%L1 of %Ln instance healthy</numerusform>
             <numerusform>%L1 of %Ln instances healthy</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>The command was copied.</translation>
-    </message>
-    <message>
-        <source>Copy the Command</source>
-        <translation>Copy the Command</translation>
-    </message>
-    <message>
-        <source>Store a configuration</source>
-        <translation>Store a configuration</translation>
-    </message>
-    <message>
-        <source>Drop a configuration file on this window, or choose one.</source>
-        <translation>Drop a configuration file on this window, or choose one.</translation>
-    </message>
-    <message>
-        <source>Choose a File…</source>
-        <translation>Choose a File…</translation>
-    </message>
-    <message>
-        <source>Register a service</source>
-        <translation>Register a service</translation>
-    </message>
-    <message>
-        <source>Add its first host here, or let your program register itself.</source>
-        <translation>Add its first host here, or let your program register itself.</translation>
-    </message>
-    <message>
-        <source>New Service…</source>
-        <translation>New Service…</translation>
-    </message>
-    <message>
-        <source>Import existing data</source>
-        <translation>Import existing data</translation>
-    </message>
-    <message>
-        <source>Bring in an export of another Nesoi cluster.</source>
-        <translation>Bring in an export of another Nesoi cluster.</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>Import…</translation>
     </message>
     <message>
         <source>Nodes</source>

@@ -2297,6 +2297,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>You can create it again with the text that you see here.</source>
         <translation>Puede volver a crearlo con el texto que ve aquí.</translation>
     </message>
+    <message>
+        <source>This resource does not exist yet. Save it to create it.</source>
+        <translation>Este recurso aún no existe. Guárdelo para crearlo.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ExportDocument</name>
@@ -2481,6 +2485,53 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln reemplazo</numerusform>
             <numerusform>%Ln reemplazos</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::FirstSteps</name>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Guardar una configuración</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Suelte un archivo de configuración en esta ventana o elija uno.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Elegir un archivo…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Registrar un servicio</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Añada aquí su primer host o deje que su programa se registre por sí mismo.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>Nuevo servicio…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Importar datos existentes</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Incorpore una exportación de otro clúster de Nesoi.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importar…</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>Se copió el comando.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Copiar el comando</translation>
     </message>
 </context>
 <context>
@@ -4183,50 +4234,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%L1 de %Ln instancia sana</numerusform>
             <numerusform>%L1 de %Ln instancias sanas</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>Se copió el comando.</translation>
-    </message>
-    <message>
-        <source>Copy the Command</source>
-        <translation>Copiar el comando</translation>
-    </message>
-    <message>
-        <source>Store a configuration</source>
-        <translation>Guardar una configuración</translation>
-    </message>
-    <message>
-        <source>Drop a configuration file on this window, or choose one.</source>
-        <translation>Suelte un archivo de configuración en esta ventana o elija uno.</translation>
-    </message>
-    <message>
-        <source>Choose a File…</source>
-        <translation>Elegir un archivo…</translation>
-    </message>
-    <message>
-        <source>Register a service</source>
-        <translation>Registrar un servicio</translation>
-    </message>
-    <message>
-        <source>Add its first host here, or let your program register itself.</source>
-        <translation>Añada aquí su primer host o deje que su programa se registre por sí mismo.</translation>
-    </message>
-    <message>
-        <source>New Service…</source>
-        <translation>Nuevo servicio…</translation>
-    </message>
-    <message>
-        <source>Import existing data</source>
-        <translation>Importar datos existentes</translation>
-    </message>
-    <message>
-        <source>Bring in an export of another Nesoi cluster.</source>
-        <translation>Incorpore una exportación de otro clúster de Nesoi.</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>Importar…</translation>
     </message>
     <message>
         <source>Nodes</source>

@@ -2297,6 +2297,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>You can create it again with the text that you see here.</source>
         <translation>Vous pouvez la créer de nouveau avec le texte affiché ici.</translation>
     </message>
+    <message>
+        <source>This resource does not exist yet. Save it to create it.</source>
+        <translation>Cette ressource n’existe pas encore. Enregistrez-la pour la créer.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ExportDocument</name>
@@ -2481,6 +2485,53 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln remplacement</numerusform>
             <numerusform>%Ln remplacements</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::FirstSteps</name>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Enregistrer une configuration</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Déposez un fichier de configuration sur cette fenêtre, ou choisissez-en un.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Choisir un fichier…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Inscrire un service</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Ajoutez ici son premier hôte, ou laissez votre programme s’inscrire lui-même.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>Nouveau service…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Importer des données existantes</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Reprenez l’exportation d’un autre cluster Nesoi.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importer…</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>La commande a été copiée.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Copier la commande</translation>
     </message>
 </context>
 <context>
@@ -4183,50 +4234,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%L1 sur %Ln instance en bonne santé</numerusform>
             <numerusform>%L1 sur %Ln instances en bonne santé</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>La commande a été copiée.</translation>
-    </message>
-    <message>
-        <source>Copy the Command</source>
-        <translation>Copier la commande</translation>
-    </message>
-    <message>
-        <source>Store a configuration</source>
-        <translation>Enregistrer une configuration</translation>
-    </message>
-    <message>
-        <source>Drop a configuration file on this window, or choose one.</source>
-        <translation>Déposez un fichier de configuration sur cette fenêtre, ou choisissez-en un.</translation>
-    </message>
-    <message>
-        <source>Choose a File…</source>
-        <translation>Choisir un fichier…</translation>
-    </message>
-    <message>
-        <source>Register a service</source>
-        <translation>Inscrire un service</translation>
-    </message>
-    <message>
-        <source>Add its first host here, or let your program register itself.</source>
-        <translation>Ajoutez ici son premier hôte, ou laissez votre programme s’inscrire lui-même.</translation>
-    </message>
-    <message>
-        <source>New Service…</source>
-        <translation>Nouveau service…</translation>
-    </message>
-    <message>
-        <source>Import existing data</source>
-        <translation>Importer des données existantes</translation>
-    </message>
-    <message>
-        <source>Bring in an export of another Nesoi cluster.</source>
-        <translation>Reprenez l’exportation d’un autre cluster Nesoi.</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>Importer…</translation>
     </message>
     <message>
         <source>Nodes</source>

@@ -2276,6 +2276,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>You can create it again with the text that you see here.</source>
         <translation>ここに表示されているテキストで再作成できます。</translation>
     </message>
+    <message>
+        <source>This resource does not exist yet. Save it to create it.</source>
+        <translation>このリソースはまだ存在しません。保存すると作成されます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ExportDocument</name>
@@ -2457,6 +2461,53 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%Ln 件を置き換えました</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::FirstSteps</name>
+    <message>
+        <source>Store a configuration</source>
+        <translation>設定を保存する</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>設定ファイルをこのウィンドウにドロップするか、選択してください。</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>ファイルを選択…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>サービスを登録する</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>ここで最初のホストを追加するか、プログラム自身に登録させます。</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>新しいサービス…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>既存のデータをインポートする</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>別の Nesoi クラスターのエクスポートを取り込みます。</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>インポート…</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>コマンドをコピーしました。</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>コマンドをコピー</translation>
     </message>
 </context>
 <context>
@@ -4134,50 +4185,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>インスタンス %Ln 個中 %L1 個が正常</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>コマンドをコピーしました。</translation>
-    </message>
-    <message>
-        <source>Copy the Command</source>
-        <translation>コマンドをコピー</translation>
-    </message>
-    <message>
-        <source>Store a configuration</source>
-        <translation>設定を保存する</translation>
-    </message>
-    <message>
-        <source>Drop a configuration file on this window, or choose one.</source>
-        <translation>設定ファイルをこのウィンドウにドロップするか、選択してください。</translation>
-    </message>
-    <message>
-        <source>Choose a File…</source>
-        <translation>ファイルを選択…</translation>
-    </message>
-    <message>
-        <source>Register a service</source>
-        <translation>サービスを登録する</translation>
-    </message>
-    <message>
-        <source>Add its first host here, or let your program register itself.</source>
-        <translation>ここで最初のホストを追加するか、プログラム自身に登録させます。</translation>
-    </message>
-    <message>
-        <source>New Service…</source>
-        <translation>新しいサービス…</translation>
-    </message>
-    <message>
-        <source>Import existing data</source>
-        <translation>既存のデータをインポートする</translation>
-    </message>
-    <message>
-        <source>Bring in an export of another Nesoi cluster.</source>
-        <translation>別の Nesoi クラスターのエクスポートを取り込みます。</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>インポート…</translation>
     </message>
     <message>
         <source>Nodes</source>

@@ -2297,6 +2297,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>You can create it again with the text that you see here.</source>
         <translation>Du kan skapa den igen med texten som visas här.</translation>
     </message>
+    <message>
+        <source>This resource does not exist yet. Save it to create it.</source>
+        <translation>Den här resursen finns inte än. Spara den för att skapa den.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ExportDocument</name>
@@ -2481,6 +2485,53 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln ersatt</numerusform>
             <numerusform>%Ln ersatta</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::FirstSteps</name>
+    <message>
+        <source>Store a configuration</source>
+        <translation>Spara en konfiguration</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>Släpp en konfigurationsfil på det här fönstret, eller välj en.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Välj en fil…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>Registrera en tjänst</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>Lägg till dess första värd här, eller låt ditt program registrera sig självt.</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>Ny tjänst…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>Importera befintliga data</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>Läs in en export från ett annat Nesoi-kluster.</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>Importera…</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>Kommandot kopierades.</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Kopiera kommandot</translation>
     </message>
 </context>
 <context>
@@ -4183,50 +4234,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%L1 av %Ln instans frisk</numerusform>
             <numerusform>%L1 av %Ln instanser friska</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>Kommandot kopierades.</translation>
-    </message>
-    <message>
-        <source>Copy the Command</source>
-        <translation>Kopiera kommandot</translation>
-    </message>
-    <message>
-        <source>Store a configuration</source>
-        <translation>Spara en konfiguration</translation>
-    </message>
-    <message>
-        <source>Drop a configuration file on this window, or choose one.</source>
-        <translation>Släpp en konfigurationsfil på det här fönstret, eller välj en.</translation>
-    </message>
-    <message>
-        <source>Choose a File…</source>
-        <translation>Välj en fil…</translation>
-    </message>
-    <message>
-        <source>Register a service</source>
-        <translation>Registrera en tjänst</translation>
-    </message>
-    <message>
-        <source>Add its first host here, or let your program register itself.</source>
-        <translation>Lägg till dess första värd här, eller låt ditt program registrera sig självt.</translation>
-    </message>
-    <message>
-        <source>New Service…</source>
-        <translation>Ny tjänst…</translation>
-    </message>
-    <message>
-        <source>Import existing data</source>
-        <translation>Importera befintliga data</translation>
-    </message>
-    <message>
-        <source>Bring in an export of another Nesoi cluster.</source>
-        <translation>Läs in en export från ett annat Nesoi-kluster.</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>Importera…</translation>
     </message>
     <message>
         <source>Nodes</source>

@@ -2276,6 +2276,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>You can create it again with the text that you see here.</source>
         <translation>可以用此处显示的文本重新创建它。</translation>
     </message>
+    <message>
+        <source>This resource does not exist yet. Save it to create it.</source>
+        <translation>此资源尚不存在。保存即可创建。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ExportDocument</name>
@@ -2457,6 +2461,53 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>已替换 %Ln 处</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::FirstSteps</name>
+    <message>
+        <source>Store a configuration</source>
+        <translation>保存配置</translation>
+    </message>
+    <message>
+        <source>Drop a configuration file on this window, or choose one.</source>
+        <translation>将配置文件拖放到此窗口，或选择一个文件。</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Register a service</source>
+        <translation>注册服务</translation>
+    </message>
+    <message>
+        <source>Add its first host here, or let your program register itself.</source>
+        <translation>在此添加它的第一个主机，或让您的程序自行注册。</translation>
+    </message>
+    <message>
+        <source>New Service…</source>
+        <translation>新建服务…</translation>
+    </message>
+    <message>
+        <source>Import existing data</source>
+        <translation>导入现有数据</translation>
+    </message>
+    <message>
+        <source>Bring in an export of another Nesoi cluster.</source>
+        <translation>导入另一个 Nesoi 集群的导出文件。</translation>
+    </message>
+    <message>
+        <source>Import…</source>
+        <translation>导入…</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>已复制命令。</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>复制命令</translation>
     </message>
 </context>
 <context>
@@ -4134,50 +4185,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%Ln 个实例中 %L1 个正常</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The command was copied.</source>
-        <translation>已复制命令。</translation>
-    </message>
-    <message>
-        <source>Copy the Command</source>
-        <translation>复制命令</translation>
-    </message>
-    <message>
-        <source>Store a configuration</source>
-        <translation>保存配置</translation>
-    </message>
-    <message>
-        <source>Drop a configuration file on this window, or choose one.</source>
-        <translation>将配置文件拖放到此窗口，或选择一个文件。</translation>
-    </message>
-    <message>
-        <source>Choose a File…</source>
-        <translation>选择文件…</translation>
-    </message>
-    <message>
-        <source>Register a service</source>
-        <translation>注册服务</translation>
-    </message>
-    <message>
-        <source>Add its first host here, or let your program register itself.</source>
-        <translation>在此添加它的第一个主机，或让您的程序自行注册。</translation>
-    </message>
-    <message>
-        <source>New Service…</source>
-        <translation>新建服务…</translation>
-    </message>
-    <message>
-        <source>Import existing data</source>
-        <translation>导入现有数据</translation>
-    </message>
-    <message>
-        <source>Bring in an export of another Nesoi cluster.</source>
-        <translation>导入另一个 Nesoi 集群的导出文件。</translation>
-    </message>
-    <message>
-        <source>Import…</source>
-        <translation>导入…</translation>
     </message>
     <message>
         <source>Nodes</source>

@@ -6,6 +6,7 @@
 #include "editing/form/documenteditor.h"
 #include "editing/form/patchbar.h"
 #include "editing/places.h"
+#include "editing/resource/createdialog.h"
 #include "editing/resource/drafts.h"
 #include "editing/resource/draftstore.h"
 #include "editing/resource/resourcebrowser.h"
@@ -13,7 +14,10 @@
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
 #include "pages/applications/applicationspage.h"
+#include "pagewindow.h"
+#include "planreview.h"
 #include "reservedport.h"
+#include "signin.h"
 #include "waitfor.h"
 
 #include <QComboBox>
@@ -227,6 +231,8 @@ private Q_SLOTS:
     void randomUseLosesNoEdit_data();
     void randomUseLosesNoEdit();
     void theNextConsoleShowsTheDraftAndSelectsHits();
+    void theNextConsoleCreatesWhatADialogHad_data();
+    void theNextConsoleCreatesWhatADialogHad();
 };
 
 void DraftStoreTest::draftsSurviveACrashInAPrivateFile()
@@ -299,6 +305,48 @@ void DraftStoreTest::theNextConsoleShowsTheDraftAndSelectsHits()
         QCOMPARE(editor.document().contains("unsent"), !isFirst);
         editor.json().replaceText(applicationBody("shop", "\"unsent\""));
     }
+}
+
+void DraftStoreTest::theNextConsoleCreatesWhatADialogHad_data()
+{
+    QTest::addColumn<QString>("name");
+    QTest::addColumn<QByteArray>("path");
+    QTest::newRow("with a name") << u"till"_s << "/app/till"_ba;
+    QTest::newRow("without a name") << QString() << "/app/new-2"_ba;
+    QTest::newRow("with the name of another one") << u"new-1"_s << "/app/new-2"_ba;
+}
+
+void DraftStoreTest::theNextConsoleCreatesWhatADialogHad()
+{
+    QFETCH(QString, name);
+    QFETCH(QByteArray, path);
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/new-1", applicationBody("new-1")));
+    const QTemporaryDir folder;
+    QSettings settings(folder.filePath(u"settings.ini"_s), QSettings::IniFormat);
+    std::optional<Console> console;
+    const auto start = [&] {
+        console.emplace(settings, fixture.appearance(), fixture.language()).window().show();
+        console->window().connectTo({{}, {fixture.address(0)}});
+        return waitFor([&] { return console->catalog().progress().isComplete; });
+    };
+    const auto fillDialog = [&](const QByteArray &file) {
+        console->window().open({pageId::applications});
+        console->window().findChild<QAction *>(u"applications.new"_s)->trigger();
+        auto *dialog = openDialog<CreateDialog>(console->window());
+        dialog->setFile({}, file);
+        QTest::keyClicks(dialog->name().findChild<QLineEdit *>(), name);
+        return dialog;
+    };
+    QVERIFY(start());
+    fillDialog("max: discarded\n")->done(QDialog::Rejected);
+    fillDialog("max: 20\n");
+
+    QVERIFY(start() && click(console->window(), u"Show"_s));
+    QTRY_VERIFY(showsText(console->window(), u"does not exist yet"_s));
+    QVERIFY(click(console->window(), u"save"_s) && PlanReview(console->window()).send());
+    QCOMPARE(RestClient(fixture.node(0).port()).get(path + "/config").body, "max: 20\n");
+    QTRY_VERIFY(textsIn(folder.filePath(u"drafts"_s)).isEmpty());
 }
 
 void DraftStoreTest::aCarriedDraftDestroysNoOlderOne()

@@ -8,6 +8,7 @@
 #include "common/files/advice/guessformat.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
+#include "editing/resource/drafts.h"
 #include "editing/resource/fileexchange.h"
 #include "editing/resource/fileintake.h"
 #include "editing/resource/secretdialog.h"
@@ -33,14 +34,27 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection, const QByteArray &content,
+namespace
+{
+
+/// Returns the content with the name of this path, unless it is no JSON object.
+QByteArray namedContent(const ResourcePath &path, const QByteArray &content)
+{
+    return renamedText(path, content).value_or(content);
+}
+
+} // namespace
+
+CreateDialog::CreateDialog(const PageContext &context, const ResourcePath &collection, const QByteArray &content,
                            Texts texts, NameField::Taken taken, QWidget *parent)
     : Dialog(parent)
-    , m_client(client)
+    , m_client(context.client)
+    , m_drafts(context.drafts)
+    , m_taken(std::move(taken))
     , m_collection(collection)
     , m_texts(std::move(texts))
     , m_above(new QVBoxLayout)
-    , m_name(new NameField(collection, std::move(taken), this))
+    , m_name(new NameField(collection, m_taken, this))
     , m_document(new DocumentEditor(this))
     , m_content(&m_document->json())
     , m_warning(new Label(Label::Rank::Warning, this))
@@ -60,13 +74,17 @@ CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection
         const ResourcePath path = m_name->path().value_or(*m_collection.member("name"));
         // A copy gets the file of an application as it is, but not the secret of a web-hook.
         const bool isApplication = path.kind() == ResourcePath::Kind::Application;
-        return findProblem(path, renamedText(path, json).value_or(json), isApplication ? &original : nullptr);
+        return findProblem(path, namedContent(path, json), isApplication ? &original : nullptr);
     });
     if (collection == ResourcePath::applications())
         addConfiguration();
     m_untouched = m_document->text();
     connect(m_name, &NameField::edited, this, &CreateDialog::showState);
-    connect(m_content, &JsonEditor::textChanged, this, [this] { showProblem({}); });
+    connect(m_content, &JsonEditor::textChanged, this, [this] {
+        showProblem({});
+        setDraft(isVisible());
+    });
+    connect(this, &QDialog::finished, this, [this] { setDraft(false); });
     connect(m_create, &QPushButton::clicked, this, &CreateDialog::create);
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
         connect(new QShortcut(Qt::CTRL | key, this), &QShortcut::activated, this, &CreateDialog::create);
@@ -175,10 +193,19 @@ void CreateDialog::setCollection(const std::optional<ResourcePath> &collection)
     showState();
 }
 
-QByteArray CreateDialog::document(const ResourcePath &path) const
+/// After a crash, the editor shows the draft. Until the user has entered a free name, it has one like "new-1".
+void CreateDialog::setDraft(bool isWanted)
 {
-    const QByteArray content = m_document->text();
-    return renamedText(path, content).value_or(content);
+    const bool isEdited = isWanted && m_document->text() != m_untouched;
+    if (m_draftPath)
+        m_drafts.remove(*std::exchange(m_draftPath, {}));
+    if (!isEdited)
+        return;
+    m_draftPath = m_name->path();
+    for (int number = 1; !m_draftPath || m_drafts.contains(*m_draftPath) || m_taken(*m_draftPath); ++number)
+        m_draftPath = *m_collection.member("new-" + QByteArray::number(number));
+    m_drafts.put(*m_draftPath,
+                 {{namedContent(*m_draftPath, m_untouched)}, namedContent(*m_draftPath, m_document->text())});
 }
 
 void CreateDialog::create()
@@ -191,7 +218,7 @@ void CreateDialog::create()
         return;
     }
     showProblem({});
-    m_writer = new ResourceWriter(m_client, *path, document(*path), {}, this);
+    m_writer = new ResourceWriter(m_client, *path, namedContent(*path, m_document->text()), {}, this);
     connect(m_writer, &ResourceWriter::finished, this,
             [this, path = *path](const SendOutcome &outcome) { finished(path, outcome); });
     m_writer->start();
@@ -207,8 +234,12 @@ void CreateDialog::finished(const ResourcePath &path, const SendOutcome &outcome
     m_document->restoreFocus();
     switch (outcome.kind) {
     case SendOutcome::Kind::Written:
+        accept(); // Ends the draft before an editor opens the resource.
+        m_drafts.addUnconfirmed(path,
+                                {.base = {namedContent(path, m_untouched)},
+                                 .text = namedContent(path, m_document->text()),
+                                 .savedEtag = outcome.now.etag});
         Q_EMIT created(path, outcome);
-        accept();
         showSecret(&m_client, path, outcome, parentWidget());
         return;
     case SendOutcome::Kind::Conflict:
@@ -253,6 +284,7 @@ void CreateDialog::showState()
     m_create->setEnabled(m_name->path() && !m_writer);
     m_name->setEnabled(!m_writer);
     m_document->setReadOnly(m_writer != nullptr);
+    setDraft(isVisible());
 }
 
 void CreateDialog::retranslate()

@@ -5,6 +5,7 @@
 
 #include "client/transport/clusterclient.h"
 #include "editing/form/resourceform.h"
+#include "editing/pagecontext.h"
 #include "editing/resource/namefield.h"
 #include "editing/resource/resourcewriter.h"
 #include "shell/look/dialog.h"
@@ -21,7 +22,7 @@ class JsonEditor;
 class Label;
 
 /// Asks for the name and the content of a new resource and creates it. It never replaces an existing resource. The
-/// dialog stays open until a node has stored the resource, so the user's input is not lost.
+/// dialog stays open until a node has stored the resource, and its content is a draft, so the user's input is not lost.
 class CreateDialog : public Dialog
 {
     Q_OBJECT
@@ -33,8 +34,8 @@ public:
         std::function<QString()> name; ///< "&Name of the application"
     };
 
-    /// content: a JSON object with which the user begins; its `name` is ignored. client: must outlive this object.
-    CreateDialog(ClusterClient &client, const ResourcePath &collection, const QByteArray &content, Texts texts,
+    /// content: a JSON object with which the user begins; its `name` is ignored. context: must outlive this object.
+    CreateDialog(const PageContext &context, const ResourcePath &collection, const QByteArray &content, Texts texts,
                  NameField::Taken taken, QWidget *parent = nullptr);
 
     void setForm(const ResourceForm::Maker &makeForm); ///< See DocumentEditor::setForm().
@@ -59,14 +60,16 @@ private:
     void addConfiguration();
     void recognizePasted();
     void retranslate();
+    void setDraft(bool isWanted);
     void create();
     void finished(const ResourcePath &path, const SendOutcome &outcome);
     void showState();
     void showProblem(const QString &problem);
-    /// Returns the content with the name of this path.
-    [[nodiscard]] QByteArray document(const ResourcePath &path) const;
 
     ClusterClient &m_client;
+    Drafts &m_drafts;
+    const NameField::Taken m_taken;
+    std::optional<ResourcePath> m_draftPath;
     ResourcePath m_collection;
     const Texts m_texts;
     ResourceWriter *m_writer = nullptr; ///< Not null while the resource is being created.

@@ -65,10 +65,13 @@ Banner EditorHints::changedBanner() const
 
 Banner EditorHints::goneBanner() const
 {
-    if (m_session.state().base->etag.isEmpty())
+    const bool isNew = m_session.state().base->etag.isEmpty();
+    if (isNew && m_session.state().path->kind() == ResourceKind::Schema)
         return {.text = tr("This application has no schema yet"),
                 .reason = tr("This schema is a proposal, based on the current configuration. After you save it, nodes "
                              "refuse configurations that violate it.")};
+    if (isNew)
+        return {.text = tr("This resource does not exist yet. Save it to create it.")};
     return {.severity = Banner::Severity::Warning,
             .text = tr("This resource was deleted elsewhere"),
             .reason = tr("You can create it again with the text that you see here."),

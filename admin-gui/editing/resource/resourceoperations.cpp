@@ -97,7 +97,7 @@ CreateDialog &ResourceOperations::openCreateDialog(const ResourcePath &collectio
         //: Label of a field, in a dialog that also asks for the name of the service.
         .name = [isOfNewService] { return isOfNewService ? tr("Its first &host") : tr("&Name"); },
     };
-    auto *dialog = new CreateDialog(m_context.client, members, content, texts, m_taken, &m_widget);
+    auto *dialog = new CreateDialog(m_context, members, content, texts, m_taken, &m_widget);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     if (m_makeForm)
         dialog->setForm(m_makeForm);

@@ -13,6 +13,7 @@
 #include "editing/versionlist.h"
 #include "models/membertexts.h"
 #include "models/statustexts.h"
+#include "pages/overview/firststeps.h"
 #include "pages/overview/statuslist.h"
 #include "pages/overview/tilelist.h"
 #include "shell/banner/bannerstack.h"
@@ -24,11 +25,7 @@
 #include "shell/look/theme.h"
 #include "store/hybridclock.h"
 
-#include <QAction>
-#include <QClipboard>
-#include <QFontDatabase>
 #include <QGuiApplication>
-#include <QLineEdit>
 #include <QLocale>
 #include <QPushButton>
 #include <QScrollArea>
@@ -115,12 +112,11 @@ OverviewPage::OverviewPage(PageContext context, QWidget *parent)
     , m_applicationsTitle(new Label(Label::Rank::Heading, this))
     , m_applicationsHint(new Label(Label::Rank::Hint, this))
     , m_applications(named("applicationTiles", new TileList(3, this)))
-    , m_firstSteps(named("firstSteps", new QWidget(this)))
+    , m_firstSteps(named("firstSteps", new FirstSteps(m_context, this)))
     , m_changesTitle(new Label(Label::Rank::Heading, this))
     , m_changesSummary(new Label(Label::Rank::Hint, this))
     , m_changes(named("recentChanges", new VersionList(m_context.client, this)))
 {
-    createFirstSteps();
     createLayout();
     connectSignals();
     keepTranslated(*this, [this] {
@@ -178,65 +174,6 @@ void OverviewPage::createLayout()
         if (m_status->isVisible())
             m_status->setFocus();
     });
-}
-
-/// action: the name of the page's action. texts: returns the title, the hint, the button's text and the command.
-void OverviewPage::addFirstStep(const QString &page, const QString &action, const std::function<QStringList()> &texts)
-{
-    auto *title = new Label(Label::Rank::Heading, m_firstSteps);
-    auto *hint = new Label(Label::Rank::Hint, m_firstSteps);
-    auto *button = new QPushButton(symbol(page), {}, m_firstSteps);
-    auto *command = new QLineEdit(m_firstSteps);
-    command->setReadOnly(true);
-    command->setLayoutDirection(Qt::LeftToRight);
-    command->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont).family());
-    QAction *copy = command->addAction(symbol(u"copy"_s), QLineEdit::TrailingPosition);
-    connect(copy, &QAction::triggered, this, [this, command] {
-        QGuiApplication::clipboard()->setText(command->text());
-        m_context.banners.post(Banner::done(tr("The command was copied."), u"copied"_s, std::chrono::seconds(4)));
-    });
-    connect(button, &QPushButton::clicked, this, [this, page, action] {
-        m_context.open({page});
-        if (auto *found = window()->findChild<QAction *>(action))
-            found->trigger();
-    });
-    const auto show = [=, this] {
-        const QStringList shown = texts();
-        title->setText(shown.at(0));
-        hint->setText(shown.at(1));
-        button->setText(shown.at(2));
-        button->setEnabled(m_context.client.mayWriteSome("/"));
-        const bool needsContext = !m_context.client.credentials().token.isEmpty();
-        const QString node = u"--node "_s + m_context.client.state().node.toText();
-        command->setText(u"nesoi "_s + shown.at(3).arg(needsContext ? u"--context-file admin.context"_s : node));
-        command->setCursorPosition(0);
-        command->setAccessibleName(shown.at(0));
-        copy->setText(tr("Copy the Command"));
-    };
-    keepTranslated(*button, show);
-    connect(&m_context.client, &ClusterClient::stateChanged, this, show);
-    connect(&m_context.client, &ClusterClient::rightsChanged, this, show);
-    qobject_cast<QBoxLayout *>(m_firstSteps->layout())
-        ->addLayout(boxColumn(6, {boxRow(12, {{boxColumn(2, {title, hint}), 1}, button}), command}));
-}
-
-void OverviewPage::createFirstSteps()
-{
-    QVBoxLayout *steps = boxColumn(16, {}, m_firstSteps);
-    addFirstStep(pageId::applications, u"applications.import"_s, [] {
-        return QStringList{tr("Store a configuration"), tr("Drop a configuration file on this window, or choose one."),
-                           tr("Choose a File…"), u"put %1 /app/shop/config shop.yaml"_s};
-    });
-    addFirstStep(pageId::services, u"services.new"_s, [] {
-        return QStringList{tr("Register a service"),
-                           tr("Add its first host here, or let your program register itself."), tr("New Service…"),
-                           u"run %1 --srv shop/web1 -- sleep 3600"_s};
-    });
-    addFirstStep(pageId::applications, u"applications.import"_s, [] {
-        return QStringList{tr("Import existing data"), tr("Bring in an export of another Nesoi cluster."),
-                           tr("Import…"), u"import %1 export.json"_s};
-    });
-    steps->addStretch();
 }
 
 void OverviewPage::connectSignals()

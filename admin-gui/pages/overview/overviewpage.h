@@ -38,8 +38,6 @@ protected:
 
 private:
     void createLayout();
-    void addFirstStep(const QString &page, const QString &action, const std::function<QStringList()> &texts);
-    void createFirstSteps();
     void connectSignals();
     void showCluster();
     void showStatus();
