@@ -8,6 +8,7 @@
 #include "editing/form/documenteditor.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
+#include "editing/resource/savewatch.h"
 #include "editing/versionlist.h"
 #include "editor/diffview.h"
 #include "editor/jsoneditor.h"
@@ -168,6 +169,8 @@ private Q_SLOTS:
     void rollsOutOnlyTheProtectedPartOfAPlan();
     void proposesASaveAndWithdrawsIt();
     void proposesAPatch();
+    void aLaterConsoleFindsWhatWasStarted_data();
+    void aLaterConsoleFindsWhatWasStarted();
     void saysWhatTheTokenMayNotRead();
     void saysThatANodeIsTooOld();
     void showsNoApplicationWithoutItsSchema();
@@ -850,6 +853,38 @@ void RolloutsTest::proposesAPatch()
     QVERIFY(rejection.send());
     QVERIFY(f.waitForText(u"Rejected by admin"_s) && f.clickSoon(u"editCandidate"_s));
     QVERIFY(f.editor().document().contains("\"max\": 4711") && f.editor().views().json().isVisible());
+}
+
+void RolloutsTest::aLaterConsoleFindsWhatWasStarted_data()
+{
+    QTest::addColumn<int>("approvals");
+    QTest::newRow("rollout") << 0;
+    QTest::newRow("proposal") << 1;
+}
+
+void RolloutsTest::aLaterConsoleFindsWhatWasStarted()
+{
+    QFETCH(int, approvals);
+    KeyFile key;
+    Fixture f;
+    QVERIFY(key.create() && f.node.start(key.options()));
+    createToken(f.node.port(), key, "anonymous", R"({"/": "write"})");
+    QVERIFY(f.connect() && f.rest().put("/app/shop/config?format=yaml", "max: 20\n").status == 201);
+    const QByteArray policy = R"({"name": "prod", "covers": "/app/*", "approvals": )" + QByteArray::number(approvals);
+    QCOMPARE(f.rest().put("/policies/prod", policy + '}', adminField(key)).status, 201);
+    f.putInstance("web1");
+    f.client.connectTo({f.address()}, {.token = key.adminToken()});
+    QVERIFY(f.waitUntilRead() && f.open() && f.waitForInstances(InstanceModel::Name, {u"shop/web1"_s}));
+    f.edit("max: 20", "max: 20 # enough");
+    QVERIFY(f.clickSoon(u"save"_s) && PlanReview(f.window).send());
+    QCOMPARE(f.drafts.unconfirmed().size(), 1);
+
+    // Meanwhile, another one has taken its place.
+    f.rest().post("/app/shop/rollout/abort", {});
+    QCOMPARE(f.rest().post("/app/shop/rollout", "max: 40\n", adminField(key)).status, approvals > 0 ? 202 : 201);
+    const SaveWatch watch(PlanTarget::of(f.context), f.context.open);
+    QTRY_VERIFY(f.drafts.unconfirmed().isEmpty());
+    QVERIFY(f.drafts.isEmpty() && !button(f.window, u"Apply Again…"_s));
 }
 
 void RolloutsTest::saysWhatTheTokenMayNotRead()

@@ -22,7 +22,7 @@ struct Draft {
     QString reason{}; ///< What the user has typed in its review.
     QStringList leftOut{}; ///< ChangeSet::leftOut() of its last review.
     HeldText held{}; ///< What the user has typed beyond `text`.
-    QByteArray savedEtag{}; ///< Of an unconfirmed save: the version that it has created. Empty for a rollout.
+    QByteArray savedEtag{}; ///< Of an unconfirmed save: the version, rollout or proposal that it has created.
 
     bool operator==(const Draft &) const = default;
 };

@@ -410,10 +410,9 @@ void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
         return;
     }
     const SendOutcome &outcome = *item.outcome;
-    if (outcome.kind == Kind::Written) {
-        const QByteArray etag = item.isRollout ? QByteArray() : outcome.now.etag;
-        m_context.drafts.addUnconfirmed(item.path, {.base = item.before, .text = item.text, .savedEtag = etag});
-    }
+    if (outcome.kind == Kind::Written)
+        m_context.drafts.addUnconfirmed(item.path,
+                                        {.base = item.before, .text = item.text, .savedEtag = outcome.now.etag});
     // Changes that the user has left out stay in the editor.
     const bool isAllSent = outcome.kind == Kind::Written && item.text == item.planned;
     if (m_state.path != item.path || !m_state.base) {

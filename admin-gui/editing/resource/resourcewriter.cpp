@@ -97,7 +97,8 @@ void ResourceWriter::written(const ApiResponse &response)
         return;
     }
     if ((text().isNull() && (response.ok() || response.status == 404)) || (m_write.request && response.ok())) {
-        succeed({.warnings = newWarningsOf(response), .isPending = response.status == 202});
+        const ResourceSnapshot now{.text = {}, .etag = m_write.startsRollout ? response.etag : QByteArray()};
+        succeed({.now = now, .warnings = newWarningsOf(response), .isPending = response.status == 202});
         return;
     }
     const std::optional<ResourceSnapshot> now = response.ok() ? parseSnapshot(path(), response) : std::nullopt;
@@ -141,7 +142,7 @@ void ResourceWriter::rolloutRead(const ApiResponse &response)
         && rollout->base == parseRecordTag(m_write.base.etag)
         && isOwnText(storedText(path().kind(), rollout->candidate.text).value_or(QByteArray()));
     if (isOwn)
-        succeed({});
+        succeed({.now = {.text = {}, .etag = response.etag}});
     else
         readTheirs(); // An untested change is stored without a rollout.
 }

@@ -20,7 +20,7 @@ class RequestQueue;
 /// The result of writing or deleting a resource.
 struct SendOutcome {
     enum class Kind : quint8 {
-        Written, ///< `now` is the version that was stored. It is empty after a deletion.
+        Written, ///< `now` is the stored version. It is empty after a deletion. A rollout has only an ETag.
         Conflict, ///< The resource was changed elsewhere; `now` is the new version.
         Gone, ///< The resource that was to be replaced has been deleted.
         Refused, ///< The node did not accept the resource. `problem` contains the reason if the node sent one.

@@ -77,7 +77,8 @@ void SaveWatch::statusRead(const ClusterStatus &status)
             m_drafts.removeUnconfirmed(path);
     }
     for (const auto &[path, doubt] : m_doubts) {
-        if (isOtherNode || !doubt.request.isActive())
+        const bool isSettled = doubt.isRestored && doubt.reported == Fate::Overwritten;
+        if (!isSettled && (isOtherNode || !doubt.request.isActive()))
             lookFor(path, hasHeard);
     }
 }
@@ -112,23 +113,27 @@ void SaveWatch::lookFor(const ResourcePath &path, bool mayConfirm)
             && (isSameEtag(now->etag, save.savedEtag) || isResultOfWrite(path, now->text, save.text, save.base.text)))
             decide(Fate::Arrived);
         else if (now || response.status == 404)
-            lookInHistory(path, decide);
+            lookInHistory(path, path, decide);
     };
     m_doubts.at(path).request = m_target.client.send(ApiRequest::get(path), this, compare);
 }
 
-void SaveWatch::lookInHistory(const ResourcePath &path, const std::function<void(Fate)> &decide)
+/// record: the resource itself. For an application, the search continues with its rollouts, and then its proposals.
+void SaveWatch::lookInHistory(const ResourcePath &path, const ResourcePath &record,
+                              const std::function<void(Fate)> &decide)
 {
-    const auto search = [etag = m_doubts.at(path).save.savedEtag, decide](const ApiResponse &response) {
+    const auto search = [=, this, etag = m_doubts.at(path).save.savedEtag](const ApiResponse &response) {
         if (response.error || response.status >= 500)
             return;
         for (const QJsonValue version : QJsonDocument::fromJson(response.body).array()) {
-            if (!etag.isEmpty() && isSameEtag(version["etag"_L1].toString().toLatin1(), etag))
+            if (isSameEtag(version["etag"_L1].toString().toLatin1(), etag))
                 return decide(version["overwritten"_L1].toBool() ? Fate::Overwritten : Fate::Arrived);
         }
-        decide(Fate::Missing);
+        if (path.kind() != ResourceKind::Application || record.kind() == ResourceKind::Proposal)
+            return decide(Fate::Missing);
+        lookInHistory(path, path.part(record == path ? ResourceKind::Rollout : ResourceKind::Proposal), decide);
     };
-    const ApiRequest request{.path = path.text() + "/history", .query = {{"limit", "1000"}}};
+    const ApiRequest request{.path = record.text() + "/history", .query = {{"limit", "1000"}}};
     m_doubts.at(path).request = m_target.client.send(request, this, search);
 }
 

@@ -45,7 +45,7 @@ private:
     void doubtAll();
     [[nodiscard]] bool hasHeardFromAll(const ClusterStatus &status) const;
     void lookFor(const ResourcePath &path, bool mayConfirm);
-    void lookInHistory(const ResourcePath &path, const std::function<void(Fate)> &decide);
+    void lookInHistory(const ResourcePath &path, const ResourcePath &record, const std::function<void(Fate)> &decide);
     void confirm(const ResourcePath &path);
     void restore(const ResourcePath &path, Fate fate);
     void forget(const ResourcePath &path);
