@@ -131,6 +131,8 @@ void DiffView::setDocuments(const ResourcePath &path, const QByteArray &before, 
         side.maskedLines = splitLines(side.text.masked);
         const std::optional<ConfigFile> &file = versions.version(after.isEmpty() ? VersionPair::Before : index).file;
         side.format = file ? file->format : versions.hasFolder() ? ConfigFormat::Text : ConfigFormat::Json;
+        if (side.format == ConfigFormat::Json && !versions.changedFacts(index).empty())
+            side.format = ConfigFormat::Text; // These lines would look like syntax errors.
     }
     m_hasFolder = versions.hasFolder();
     m_changes.clear();
