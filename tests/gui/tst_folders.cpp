@@ -101,6 +101,7 @@ private Q_SLOTS:
     void aLabelGetsWholeFiles();
     void rollsOutAFolder();
     void mergesFileByFile();
+    void asksAboutAFileThatWasRemovedElsewhere();
     void listsEachFileAsOneChange();
     void showsFactsAsPlainText();
     void searchesAndReplacesInFiles();
@@ -223,6 +224,22 @@ void FoldersTest::mergesFileByFile()
     dialog->view().save();
     QVERIFY(PlanReview(f.window()).send());
     QCOMPARE(f.get("/app/web/config").simplified(), R"({ "a": "yx1\n2\n4\n", "b": "mine2" })"_ba);
+}
+
+void FoldersTest::asksAboutAFileThatWasRemovedElsewhere()
+{
+    Fixture f;
+    QVERIFY(f.begin(folderWith(R"({"a": "1", "b": "2", "c": "3"})")));
+    f.type("b", u"mine"_s);
+    QVERIFY(f.put("/app/web/config?format=folder", R"({"a": "1", "c": "3"})"));
+    QVERIFY(waitFor([&] { return showsText(f.window(), u"elsewhere"_s); }));
+    f.editor->save();
+    const MergeDialog *dialog = openDialog<MergeDialog>(f.window());
+    QCOMPARE(dialog->view().conflictCount(), 1);
+    dialog->view().resolve(MergeView::Choice::Mine);
+    dialog->view().save();
+    QVERIFY(PlanReview(f.window()).send());
+    QCOMPARE(f.get("/app/web/config").simplified(), R"({ "a": "1", "b": "mine2", "c": "3" })"_ba);
 }
 
 void FoldersTest::listsEachFileAsOneChange()
