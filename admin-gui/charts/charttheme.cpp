@@ -3,6 +3,8 @@
 
 #include "charttheme.h"
 
+#include "shell/look/contrast.h"
+
 #include <algorithm>
 #include <array>
 
@@ -26,24 +28,13 @@ QFont nameFont(const QFont &font)
     return name;
 }
 
-ChartTheme ChartTheme::of(const QPalette &palette)
+ChartTheme::ChartTheme(const Theme &theme)
+    : Theme(theme)
+    , sea(mixed(window, QColor(isDark ? 0x105a80 : 0x6fb7dc), 0.16))
+    , shallows(isDark ? 0x5fc4d6 : 0x2b9cb4)
+    , link(mixed(sea, QColor(isDark ? 0x9ac7d6 : 0x2c6d8a), 0.55))
+    , neutral(mixed(sea, text, isDark ? 0.30 : 0.26))
 {
-    ChartTheme theme;
-    theme.window = palette.color(QPalette::Window);
-    theme.text = palette.color(QPalette::WindowText);
-    theme.isDark = luminance(theme.window) < luminance(theme.text);
-    const bool isDark = theme.isDark;
-    theme.sea = mixed(theme.window, isDark ? QColor(0x10, 0x5a, 0x80) : QColor(0x6f, 0xb7, 0xdc), 0.16);
-    theme.shallows = isDark ? QColor(0x5f, 0xc4, 0xd6) : QColor(0x2b, 0x9c, 0xb4);
-    theme.panel = palette.color(QPalette::Base);
-    theme.mutedText = mixed(theme.text, theme.sea, 0.30);
-    theme.link = mixed(theme.sea, isDark ? QColor(0x9a, 0xc7, 0xd6) : QColor(0x2c, 0x6d, 0x8a), 0.55);
-    theme.accent = isDark ? QColor(0x7f, 0xb6, 0xff) : QColor(0x1c, 0x5f, 0xc4);
-    theme.onAccent = isDark ? QColor(0x0b, 0x1d, 0x38) : QColor(Qt::white);
-    theme.neutral = mixed(theme.sea, theme.text, isDark ? 0.30 : 0.26);
-    theme.warning = isDark ? QColor(0xf4, 0xbd, 0x55) : QColor(0x85, 0x52, 0x00);
-    theme.critical = isDark ? QColor(0xff, 0x92, 0x86) : QColor(0xb0, 0x20, 0x1c);
-    return theme;
 }
 
 QColor ChartTheme::phi(double value) const

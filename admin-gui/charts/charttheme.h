@@ -3,33 +3,22 @@
 
 #pragma once
 
-#include "shell/look/contrast.h"
+#include "shell/look/theme.h"
 
-#include <QColor>
 #include <QFont>
-#include <QPalette>
 
 namespace nesoi
 {
 
-/// The colours of the map, for a light or a dark palette. Texts have a contrast of at least
-/// 4.5:1 to `sea`, `panel` and the window colour of the palette (WCAG AA). No information is shown by colour only.
-struct ChartTheme {
-    bool isDark = false;
-    QColor window; ///< Background around the map.
+/// Adds the colours of the map to a theme. Texts have enough contrast to `sea`, too. No information is shown by colour
+/// only.
+struct ChartTheme : Theme {
     QColor sea; ///< Background of the map.
     QColor shallows; ///< Water around islands. Drawn translucent.
-    QColor panel; ///< Background of the labels of links.
-    QColor text;
-    QColor mutedText;
     QColor link; ///< Links between members without problems.
-    QColor accent; ///< The selection, and the member to which the console is connected.
-    QColor onAccent; ///< Symbols on `accent`.
     QColor neutral; ///< Islands of members that are dead or have left.
-    QColor warning;
-    QColor critical;
 
-    [[nodiscard]] static ChartTheme of(const QPalette &palette);
+    explicit ChartTheme(const Theme &theme = current());
 
     /// Returns the colour for a value of phi, from calm (0) to alarm (alarmPhi and above). The contrast to the sea
     /// grows with phi, so colour-blind users can read the scale, too.

@@ -62,25 +62,12 @@ ClusterStatus unhealthyCluster(int count)
     return cluster;
 }
 
-QPalette darkPalette()
-{
-    QPalette palette(QColor(0x2d, 0x33, 0x3c), QColor(0x1e, 0x22, 0x28));
-    palette.setColor(QPalette::Base, QColor(0x26, 0x2b, 0x33));
-    palette.setColor(QPalette::WindowText, QColor(0xe6, 0xe8, 0xeb));
-    return palette;
-}
-
-QPalette lightPalette()
-{
-    return QPalette(QColor(0xf6, 0xf7, 0xf9));
-}
-
 MapFrame frameOf(QSizeF size, double zoom = 1)
 {
     MapFrame frame;
     frame.area = QRectF(QPointF(), size);
     frame.zoom = zoom;
-    frame.theme = ChartTheme::of(lightPalette());
+    frame.theme = ChartTheme(Theme::light());
     return frame;
 }
 
@@ -193,15 +180,15 @@ private Q_SLOTS:
 
 void ClusterMapTest::contrastGrowsWithPhi_data()
 {
-    QTest::addColumn<QPalette>("palette");
-    QTest::newRow("light") << lightPalette();
-    QTest::newRow("dark") << darkPalette();
+    QTest::addColumn<bool>("isDark");
+    QTest::newRow("light") << false;
+    QTest::newRow("dark") << true;
 }
 
 void ClusterMapTest::contrastGrowsWithPhi()
 {
-    QFETCH(QPalette, palette);
-    const ChartTheme theme = ChartTheme::of(palette);
+    QFETCH(bool, isDark);
+    const ChartTheme theme(isDark ? Theme::dark() : Theme::light());
     for (double phi = 0; phi < ChartTheme::alarmPhi; phi += 1)
         QVERIFY(contrast(theme.phi(phi + 1), theme.sea) > contrast(theme.phi(phi), theme.sea));
     QCOMPARE(theme.phi(300), theme.phi(ChartTheme::alarmPhi));
@@ -214,10 +201,10 @@ void ClusterMapTest::textsHaveEnoughContrast_data()
 
 void ClusterMapTest::textsHaveEnoughContrast()
 {
-    QFETCH(QPalette, palette);
-    const ChartTheme theme = ChartTheme::of(palette);
-    for (const QColor &ground : {theme.sea, theme.panel, theme.window}) {
-        for (const QColor &text : {theme.text, theme.mutedText, theme.warning, theme.critical, theme.accent})
+    QFETCH(bool, isDark);
+    const ChartTheme theme(isDark ? Theme::dark() : Theme::light());
+    for (const QColor &ground : {theme.sea, theme.surface, theme.window}) {
+        for (const QColor &text : {theme.text, theme.mutedText, theme.warning, theme.bad, theme.accent})
             QVERIFY2(contrast(text, ground) >= 4.5, qPrintable(text.name() + u" on "_s + ground.name()));
     }
     QVERIFY(contrast(theme.accent, theme.onAccent) >= 4.5);
@@ -570,4 +557,5 @@ QTEST_MAIN(ClusterMapTest)
 
 } // namespace tst_clustermap
 
+#include "shell/look/contrast.h"
 #include "tst_clustermap.moc"

@@ -197,7 +197,6 @@ MapFrame ClusterMap::frame() const
     frame.font = font();
     frame.locale = QLocale();
     frame.direction = layoutDirection();
-    frame.theme = ChartTheme::of(palette());
     frame.stale = m_age.has_value();
     frame.current = m_current;
     return frame;

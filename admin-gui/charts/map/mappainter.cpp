@@ -5,6 +5,7 @@
 
 #include "charts/map/islandshape.h"
 #include "models/membertexts.h"
+#include "shell/look/contrast.h"
 
 #include <QFontMetricsF>
 #include <QPainter>
@@ -48,7 +49,7 @@ void paintLinkLabel(QPainter &painter, const LinkPicture &link, const MapFrame &
         return;
     painter.setOpacity(link.opacity);
     painter.setPen(QPen(link.color, 1));
-    painter.setBrush(frame.theme.panel);
+    painter.setBrush(frame.theme.surface);
     painter.drawRoundedRect(*link.label, link.label->height() / 2, link.label->height() / 2);
     painter.setPen(frame.stale ? frame.theme.mutedText : frame.theme.warning);
     painter.setFont(statusFont(frame.font));

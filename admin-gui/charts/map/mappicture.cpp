@@ -5,6 +5,7 @@
 
 #include "charts/map/maplayout.h"
 #include "models/membertexts.h"
+#include "shell/look/contrast.h"
 
 #include <QFontMetricsF>
 
@@ -148,8 +149,8 @@ private:
             break;
         case MemberStatus::State::Dead:
             island.coastLine = IslandPicture::Coast::Dashed;
-            island.coast = theme.critical;
-            island.statusColor = theme.critical;
+            island.coast = theme.bad;
+            island.statusColor = theme.bad;
             island.shallows = false;
             island.land.setAlphaF(0.45F);
             break;

@@ -74,7 +74,7 @@ struct MapFrame {
     QFont font{};
     QLocale locale{};
     Qt::LayoutDirection direction = Qt::LeftToRight;
-    ChartTheme theme{};
+    ChartTheme theme;
     bool stale = false; ///< Draws in grey, because the data is not current.
     QByteArray current{}; ///< Id of the selected member. Its label is placed first.
 };
