@@ -11,6 +11,7 @@
 #include "hookreceiver.h"
 #include "manyresources.h"
 #include "models/statustexts.h"
+#include "offscreen.h"
 #include "pages/changes/changespage.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/overview/statuslist.h"
@@ -45,6 +46,7 @@ public:
     explicit Shown(quint16 port)
     {
         makeClientsPatient();
+        hideOffscreenWarnings();
         m_client.connectTo({{u"127.0.0.1"_s, port}});
         m_page.resize(980, 700);
         m_page.show();
@@ -272,12 +274,16 @@ void OverviewPageTest::lostSiteRanksAboveOtherWarnings()
 
 void OverviewPageTest::blamesOnlyAChangeAfterAVersionThatHasServed()
 {
-    for (const bool hasServed : {true, false}) {
+    // In the second case, the service was stopped for the change.
+    for (const auto &[hasServed, isBlamed] : {std::pair(true, true), {false, true}, {false, false}}) {
         NodeProcess node;
         QVERIFY(node.start());
         RestClient rest(node.port());
         std::optional<QTemporaryFile> database(std::in_place);
         QVERIFY(database->open() && rest.put("/app/shop/config?format=yaml", "max: 20").status == 201);
+        if (!hasServed && isBlamed)
+            QVERIFY(rest.put("/srv/shop/web0", hostBody("web0")).status == 201
+                    && rest.remove("/srv/shop/web0").status / 100 == 2);
         if (!hasServed)
             QCOMPARE(rest.put("/app/shop/config?format=yaml", "max: 30").status, 200);
         const RunningInstance instance(
@@ -296,11 +302,11 @@ void OverviewPageTest::blamesOnlyAChangeAfterAVersionThatHasServed()
         const auto &list = shown.part<StatusList>();
         const auto cause = [&list] { return AttentionEntry(list.entries().value(0).cause()); };
         const AttentionReport &status = StatusWatch::of(shown.client()).report();
-        QTRY_VERIFY(!status.hasServed.isEmpty() && cause().details.contains(u"changed_at") == hasServed);
+        QTRY_VERIFY(!status.hasServed.isEmpty() && cause().details.contains(u"changed_at") == isBlamed);
         QCOMPARE(StatusTexts::describe(cause()).summary.contains(
                      QRegularExpression(u"/app/shop was changed (just now|.* ago)"_s)),
-                 hasServed);
-        QCOMPARE(placeOfEntry(cause()).page, hasServed ? pageId::changes : pageId::services);
+                 isBlamed);
+        QCOMPARE(placeOfEntry(cause()).page, isBlamed ? pageId::changes : pageId::services);
         QCOMPARE(status.workingVersionOf("/app/shop") > 0, hasServed);
     }
 }

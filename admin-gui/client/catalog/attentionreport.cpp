@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-/// Nodes also blame a change that was made while the service had no host, so that no earlier version was serving.
+/// Nodes also blame a change that is older than all instances, although no earlier version has served.
 void dropBaselessBlame(AttentionEntry &entry)
 {
     using enum StatusSituation;

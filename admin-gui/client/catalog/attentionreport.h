@@ -114,7 +114,7 @@ struct AttentionReport {
 
 /// What the console has found out by itself, as further details for the entries of each path: `cut_off` for a dead node
 /// that responds, `is_entry` for the entry node, and `lost_sites` for a service. `unused_at` is the time of a blamed
-/// change at which a service had no host.
+/// change before which a service had never had a host.
 using OwnDetails = QHash<QByteArray, QJsonObject>;
 
 /// Parses the response to GET /status. Returns nothing if it is invalid.

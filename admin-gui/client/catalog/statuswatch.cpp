@@ -8,6 +8,7 @@
 #include "client/transport/clusterclient.h"
 #include "common/api/rollouts/rolloutwaves.h"
 #include "common/api/status/statusproblems.h"
+#include "store/entitytag.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -251,18 +252,29 @@ void StatusWatch::checkWorkingVersions()
     const auto process = [this, entry = *next, key = keyOf(*next)](const ApiResponse &response) {
         if (response.error || response.status == 429 || response.status >= 500)
             return; // The next read() tries again.
-        const QJsonDocument then = QJsonDocument::fromJson(response.body);
-        const QJsonObject hosts = then[u"resources"].toObject();
-        if (response.ok() && hosts.isEmpty() && then[u"gaps"].toArray().isEmpty())
-            m_unusedChanges[entry.path][u"unused_at"] = entry.details[u"changed_at"];
+        const QJsonObject hosts = QJsonDocument::fromJson(response.body)[u"resources"].toObject();
+        if (hosts.isEmpty())
+            checkAgeOfService(entry);
         m_report.hasServed[key] = std::any_of(hosts.begin(), hosts.end(), [&entry](const QJsonValue &host) {
             return host[u"using"][QLatin1StringView(entry.blamedPath())] == entry.details[u"working_version"];
         });
-        updateOwnDetails();
         checkWorkingVersions();
         Q_EMIT changed();
     };
     m_hostsRequest = m_http.send(m_client.state().node, request, this, process);
+}
+
+/// Finds out whether a service has got its first host only after the blamed change.
+void StatusWatch::checkAgeOfService(const AttentionEntry &entry)
+{
+    const QByteArray before = entityTag(RecordVersion{HybridTime::fromMicroseconds(entry.timeIn(u"changed_at")), {}});
+    const ApiRequest request{.path = "/history", .query = {{"path", entry.path}, {"before", before}, {"limit", "1"}}};
+    const auto process = [this, entry](const ApiResponse &response) {
+        if (response.ok() && !response.lacksHistory && QJsonDocument::fromJson(response.body).array().isEmpty())
+            m_unusedChanges[entry.path][u"unused_at"] = entry.details[u"changed_at"];
+        updateOwnDetails();
+    };
+    m_http.send(m_client.state().node, request, this, process).detach();
 }
 
 void StatusWatch::fail(AttentionReport::Phase phase, const QString &reason)

@@ -61,6 +61,7 @@ private:
     void read();
     void processResponse(const ApiResponse &response);
     void checkWorkingVersions();
+    void checkAgeOfService(const AttentionEntry &entry);
     void fail(AttentionReport::Phase phase, const QString &reason);
 
     const ClusterClient &m_client;
