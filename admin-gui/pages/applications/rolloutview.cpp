@@ -141,7 +141,8 @@ void RolloutView::showState()
     m_state->setText(texts.state);
     m_failure->showText(texts.failure);
     m_risks->showText(texts.risks.join(u'\n'));
-    m_details->setText(texts.details.join(u" · "_s)); // A reason and a list of hosts end without a full stop.
+    // A reason and a list of hosts end without a full stop.
+    m_details->setText(texts.details.join(u" · "_s).replace(u". · "_s, u". "_s));
     showHint(isActive ? texts.state : QString());
     showProgress();
     enableActions();
