@@ -11,6 +11,7 @@
 #include "editing/resource/draftstore.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
+#include "editing/resource/savewatch.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
 #include "pages/applications/applicationspage.h"
@@ -226,6 +227,7 @@ private Q_SLOTS:
     void windowsAndClustersKeepTheirOwnDrafts();
     void reportsThatItCannotWrite();
     void anUnconfirmedSaveSurvivesBesideANewerDraft();
+    void aSaveStaysInDoubtIfAnEditorSeesItAgain();
     void credentialsNeverReachTheFile_data();
     void credentialsNeverReachTheFile();
     void randomUseLosesNoEdit_data();
@@ -383,6 +385,23 @@ void DraftStoreTest::anUnconfirmedSaveSurvivesBesideANewerDraft()
     const Window next(folder.path());
     QVERIFY(next.drafts.contains(shop) && *next.drafts.find(shop) == draft);
     QVERIFY(next.drafts.unconfirmed()[shop] == (Draft{.base = first.base, .text = "2", .savedEtag = second.savedEtag}));
+}
+
+void DraftStoreTest::aSaveStaysInDoubtIfAnEditorSeesItAgain()
+{
+    PageWindow f;
+    QVERIFY(f.start() && f.rest().put("/app/shop", applicationBody("shop", "1")).status == 201);
+    const Draft save{
+        .base = {applicationBody("shop", "0"), "\"0\""}, .text = applicationBody("shop", "2"), .savedEtag = "\"2\""};
+    f.drafts.addUnconfirmed(shop, save);
+    const SaveWatch watch(PlanTarget::of(f.context), f.context.open);
+    QTRY_VERIFY(f.drafts.contains(shop));
+
+    // An editor does this if it reads the text from a node that has not learnt of the newer version yet.
+    f.drafts.addUnconfirmed(shop, save);
+    f.drafts.remove(shop);
+    QTRY_VERIFY(f.drafts.unconfirmed().isEmpty());
+    QVERIFY(f.drafts.contains(shop) && f.drafts.find(shop)->text == save.text);
 }
 
 void DraftStoreTest::credentialsNeverReachTheFile_data()

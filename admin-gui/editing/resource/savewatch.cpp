@@ -48,8 +48,8 @@ SaveWatch::SaveWatch(const PlanTarget &target, std::function<void(const Place &)
 void SaveWatch::added(const ResourcePath &path)
 {
     m_heartbeats.clear();
-    const auto earlier = m_doubts.find(path);
-    const bool extendsDoubt = earlier != m_doubts.end() && !earlier->second.isRestored;
+    // This may be the same save: an editor has found it on a node that has just returned, and is about to replace it.
+    const bool extendsDoubt = m_doubts.contains(path);
     forget(path);
     const ClusterStatus &status = m_target.client.status();
     if (extendsDoubt)
