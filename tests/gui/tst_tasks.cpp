@@ -742,8 +742,11 @@ void TasksTest::saveOnANodeThatIsCutOff()
         ports.at(size_t(index)).emplace(port);
     };
     const auto restart = [&](int index) {
-        return fixture.node(index).start(
-            clusterOptions({}, {u"--port"_s, QString::number(ports.at(size_t(index))->number())}));
+        // So soon after joining, a node may not have stored the addresses of the others yet.
+        QStringList options{u"--port"_s, QString::number(ports.at(size_t(index))->number())};
+        for (const auto &port : ports)
+            options << u"--seed"_s << u"127.0.0.1:%1"_s.arg(port->number());
+        return fixture.node(index).start(clusterOptions({}, options));
     };
     stop(1);
     stop(2);
@@ -757,8 +760,10 @@ void TasksTest::saveOnANodeThatIsCutOff()
     QVERIFY(file.text().contains("mine") && button(window, u"discard"_s));
 
     RestClient other(fixture.node(1).port());
-    if (isOverwritten)
+    if (isOverwritten) {
         QCOMPARE(other.put("/app/shop", applicationBody("shop", R"({"a": 1, "z": "theirs"})")).status, 200);
+        QTRY_VERIFY(RestClient(fixture.node(2).port()).get("/app/shop").body.contains("theirs"));
+    }
     QVERIFY(restart(0));
     if (isOverwritten) {
         QTRY_VERIFY(fixture.isBannerShown(warning + u" was overwritten"_s));
