@@ -8,6 +8,7 @@
 #include "charts/map/islandshape.h"
 #include "charts/map/maplayout.h"
 #include "models/membertexts.h"
+#include "shell/look/contrast.h"
 
 #include <QApplication>
 #include <QFrame>
@@ -557,5 +558,4 @@ QTEST_MAIN(ClusterMapTest)
 
 } // namespace tst_clustermap
 
-#include "shell/look/contrast.h"
 #include "tst_clustermap.moc"

@@ -37,11 +37,11 @@ std::optional<QByteArray> storedText(ResourcePath::Kind kind, QByteArrayView tex
     return object ? std::optional(object->print()) : std::nullopt;
 }
 
-std::optional<QByteArray> renamedText(const ResourcePath &path, QByteArrayView text)
+QByteArray renamedText(const ResourcePath &path, const QByteArray &text)
 {
     auto object = storedObject(path.kind(), text);
     if (!object)
-        return std::nullopt;
+        return text;
     const QByteArray name = path.name().toByteArray();
     object->set({"name", JsonMember::Type::String, jsonString(name), name});
     return object->print();

@@ -20,8 +20,8 @@ namespace nesoi
 /// JSON object.
 [[nodiscard]] std::optional<QByteArray> storedText(ResourcePath::Kind kind, QByteArrayView text);
 
-/// Like storedText(), but with the name from the path.
-[[nodiscard]] std::optional<QByteArray> renamedText(const ResourcePath &path, QByteArrayView text);
+/// Like storedText(), but with the name from the path. A text that is no JSON object stays as it is.
+[[nodiscard]] QByteArray renamedText(const ResourcePath &path, const QByteArray &text);
 
 /// Returns the text of an application with the pins of another one, which may be null.
 [[nodiscard]] QByteArray withPinsOf(const QByteArray &text, QByteArrayView other);

@@ -228,7 +228,7 @@ void decideRename(const PlanStep &step, const PlanItem &partner, bool isNew)
     const bool isSchema = old.path.kind() == ResourceKind::Schema;
     const QByteArray &text = old.before.text;
     const ResourcePath &to = isNew ? step.path() : partner.path;
-    const QByteArray renamed = isSchema ? text : renamedText(to, text).value_or(text);
+    const QByteArray renamed = isSchema ? text : renamedText(to, text);
     if (old.state == PlanItem::State::Failed)
         step.refuse(old.problem);
     else if (text.isNull() && isSchema)

@@ -34,17 +34,6 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-namespace
-{
-
-/// Returns the content with the name of this path, unless it is no JSON object.
-QByteArray namedContent(const ResourcePath &path, const QByteArray &content)
-{
-    return renamedText(path, content).value_or(content);
-}
-
-} // namespace
-
 CreateDialog::CreateDialog(const PageContext &context, const ResourcePath &collection, const QByteArray &content,
                            Texts texts, NameField::Taken taken, QWidget *parent)
     : Dialog(parent)
@@ -74,7 +63,7 @@ CreateDialog::CreateDialog(const PageContext &context, const ResourcePath &colle
         const ResourcePath path = m_name->path().value_or(*m_collection.member("name"));
         // A copy gets the file of an application as it is, but not the secret of a web-hook.
         const bool isApplication = path.kind() == ResourcePath::Kind::Application;
-        return findProblem(path, namedContent(path, json), isApplication ? &original : nullptr);
+        return findProblem(path, renamedText(path, json), isApplication ? &original : nullptr);
     });
     if (collection == ResourcePath::applications())
         addConfiguration();
@@ -205,7 +194,7 @@ void CreateDialog::setDraft(bool isWanted)
     for (int number = 1; !m_draftPath || m_drafts.contains(*m_draftPath) || m_taken(*m_draftPath); ++number)
         m_draftPath = *m_collection.member("new-" + QByteArray::number(number));
     m_drafts.put(*m_draftPath,
-                 {{namedContent(*m_draftPath, m_untouched)}, namedContent(*m_draftPath, m_document->text())});
+                 {{renamedText(*m_draftPath, m_untouched)}, renamedText(*m_draftPath, m_document->text())});
 }
 
 void CreateDialog::create()
@@ -218,7 +207,7 @@ void CreateDialog::create()
         return;
     }
     showProblem({});
-    m_writer = new ResourceWriter(m_client, *path, namedContent(*path, m_document->text()), {}, this);
+    m_writer = new ResourceWriter(m_client, *path, renamedText(*path, m_document->text()), {}, this);
     connect(m_writer, &ResourceWriter::finished, this,
             [this, path = *path](const SendOutcome &outcome) { finished(path, outcome); });
     m_writer->start();
@@ -236,8 +225,8 @@ void CreateDialog::finished(const ResourcePath &path, const SendOutcome &outcome
     case SendOutcome::Kind::Written:
         accept(); // Ends the draft before an editor opens the resource.
         m_drafts.addUnconfirmed(path,
-                                {.base = {namedContent(path, m_untouched)},
-                                 .text = namedContent(path, m_document->text()),
+                                {.base = {renamedText(path, m_untouched)},
+                                 .text = renamedText(path, m_document->text()),
                                  .savedEtag = outcome.now.etag});
         Q_EMIT created(path, outcome);
         showSecret(&m_client, path, outcome, parentWidget());

@@ -51,7 +51,7 @@ Plan CopyPlan::ofResources(const QList<Difference> &differences, size_t from, bo
 Plan CopyPlan::ofKeys(const Difference &pair, size_t from, const ResourcePath &to, bool isOneCluster)
 {
     Plan plan{.paths = {to}, .notes = {tr("Tick the keys that you want to copy. All others stay as they are.")}};
-    const QByteArray text = renamedText(to, pair.texts.at(from)).value_or(pair.texts.at(from));
+    const QByteArray text = renamedText(to, pair.texts.at(from));
     plan.decide = [=](const PlanStep &step) { step.write(withPinsFor(text, step.now().text, isOneCluster)); };
     if (!pair.schemas.isNull())
         plan.schemas.insert(to, pair.schemas);

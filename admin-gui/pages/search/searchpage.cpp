@@ -55,7 +55,7 @@ void decideReplacement(const PlanStep &step, TextMatch match, const TextQuery &q
         match = findHits(match.path, step.now().text, query);
     }
     const QByteArray replaced = replaceHits(match, replacement.toUtf8());
-    const QByteArray text = renamedText(match.path, replaced).value_or(replaced);
+    const QByteArray text = renamedText(match.path, replaced);
     if (const auto problem = findProblem(match.path, text, &step.now()))
         step.refuse(problemText(*problem));
     else
