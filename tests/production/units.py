@@ -49,7 +49,7 @@ def count_loads(web: Service) -> int:
 
 class Units(unittest.TestCase):
     def test_the_example_has_the_health_check_of_the_manual(self):
-        script = recipe("guides/templates.md", "Notice a rejected reload")
+        script = recipe("reference/templates.md", "The script nginx-reloaded")
         self.assertIn(script.partition("\n")[2], (ROOT / "packaging/run/nginx-reloaded").read_text())
 
     def test_services_get_their_configuration_beside_their_own_units(self):

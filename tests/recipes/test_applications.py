@@ -24,7 +24,7 @@ class Applications(SituationTest):
     @needs("curl")
     def test_a_schema_refuses_a_file_and_a_check_stores_nothing(self):
         node = self.start_node()
-        self.session(recipe("guides/schemas.md", "Add a schema", replace=local_addresses([node])))
+        self.session(recipe("reference/schemas.md", "Schemas", replace=local_addresses([node])))
         check = recipe("guides/schemas.md", "Check without storing", replace=local_addresses([node]))
         self.assertIn('"max": 100', self.shell(f"echo 'pool: {{max: 100}}' >application.yml; {check}"))
         self.assertIn("must be at most 100", self.shell(f"echo 'pool: {{max: 101}}' >application.yml; ! {check}"))

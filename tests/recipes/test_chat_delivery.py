@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""docs/guides/web-hooks.md, "Delivery to a chat"."""
+"""docs/reference/web-hooks.md, "Delivery to a chat"."""
 
 import itertools
 import signal

@@ -89,7 +89,7 @@ class History(SituationTest):
             node.put("/app/shop", {"config": "bad"})
             self.session(recipe("guides/history.md", "Go back to yesterday", replace=yesterday))
             self.assertEqual(node.get("/app/shop")["config"], "good")
-            state, = self.session(recipe("guides/history.md", "Gaps", replace=yesterday), is_exact=False)
+            state, = self.session(recipe("reference/history.md", "Gaps", replace=yesterday), is_exact=False)
             self.assertEqual(len(json.loads(state)["resources"]), 1 + len(hosts))
 
             for text in (recipe("guides/history.md", "Back up a part"), recipe("reference/client.md", "nesoi export")):

@@ -40,7 +40,7 @@ class Nginx(RecipeTest):
             "/run/": f"{self.folder}/", "/var/log/nginx/access.log": "access.log" + folders,
             "listen ": f"listen {LOOPBACK}:"}))
         check = self.folder / "nginx-reloaded"
-        check.write_text(recipe("guides/templates.md", "Notice a rejected reload",
+        check.write_text(recipe("reference/templates.md", "The script nginx-reloaded",
                                 replace={"/etc/nginx": self.folder, "/run/": f"{self.folder}/"}))
         check.chmod(0o755)
         wrapper = self.folder / "nginx"  # Replaces the paths that are compiled into nginx.

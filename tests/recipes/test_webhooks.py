@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""docs/guides/web-hooks.md: the commands for web-hooks, and the receivers that check signatures."""
+"""docs/guides/web-hooks.md: the commands for web-hooks, and the receiver that checks signatures."""
 
 import json
 import shlex
@@ -82,15 +82,6 @@ class Receivers(RecipeTest):
     def test_python(self):
         code = recipe("guides/web-hooks.md", "Check signatures", "import base64", {"4322": self.port})
         self.run_beside(sys.executable, "-c", code, environment={"SECRET": self.secret})
-        self.check_receiver()
-
-    @needs("socat")
-    def test_shell(self):
-        script = self.folder / "receiver.sh"
-        script.write_text(recipe("guides/web-hooks.md", "Check signatures", "#!/bin/sh"))
-        script.chmod(0o700)
-        self.run_beside("sh", "-c", recipe("guides/web-hooks.md", "Check signatures", "socat", {"4322": self.port}),
-                        environment={"SECRET": self.secret})
         self.check_receiver()
 
 
