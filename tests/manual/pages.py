@@ -12,6 +12,7 @@ from support.markdown import parse_anchors, parse_links, read_prose
 ROOT = Path(__file__).resolve().parents[2]
 README = ROOT / "README.md"
 INDEX = ROOT / "docs/README.md"
+UNLISTED = (INDEX, ROOT / "docs/operating/old-releases.md")  # The page on upgrades leads to the second one.
 PAGES = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("bench/*.md"), ROOT / "tests/README.md"])
 READERS_OF_OLD_RELEASES = [ROOT / "tests/compatibility/interfaces.py"]  # They name pages by the paths of that release.
 
@@ -35,7 +36,7 @@ class Pages(unittest.TestCase):
 
     def test_the_index_lists_each_page(self):
         contents = read_prose(INDEX).partition("\n## Glossary\n")[0]
-        pages = [page.relative_to(INDEX.parent) for page in ROOT.glob("docs/**/*.md") if page != INDEX]
+        pages = [page.relative_to(INDEX.parent) for page in ROOT.glob("docs/**/*.md") if page not in UNLISTED]
         self.assertEqual([page for page in pages if f"]({page})" not in contents], [], "Add these pages to the index.")
 
     def test_other_files_name_pages_and_headings_that_exist(self):
