@@ -26,6 +26,11 @@ else()
     add_link_options(-fno-link-libatomic) # The mold of Debian 13 cannot read the script that would add it.
 endif()
 
+# On Arm, char is unsigned by default. The tests have seen the code only with a signed one.
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
+    add_compile_options(-fsigned-char)
+endif()
+
 execute_process(COMMAND ${gcc} -print-file-name=libstdc++.so OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE)
 file(REAL_PATH ${library} library)
 if(NOT library MATCHES "^/usr/lib") # It is not the system's own.

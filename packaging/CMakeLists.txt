@@ -9,9 +9,10 @@ function(nesoi_command name package section summary)
     if(NESOI_HELP2MAN)
         set(page ${CMAKE_CURRENT_BINARY_DIR}/${name}.${section})
         set(more ${CMAKE_CURRENT_SOURCE_DIR}/man/${name}.txt)
+        string(JOIN " " command ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:${name}>)
         add_custom_command(OUTPUT ${page}.gz
             COMMAND ${NESOI_HELP2MAN} --locale=C.UTF-8 --no-info --section=${section} --name=${summary} --manual=Nesoi
-                --include=${more} --output=${page} ${ARGN} $<TARGET_FILE:${name}>
+                --include=${more} --output=${page} ${ARGN} ${command}
             COMMAND gzip --force --best --no-name ${page}
             DEPENDS ${name} ${more} VERBATIM)
         add_custom_target(${package}-manual ALL DEPENDS ${page}.gz)

@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Runs an OCI archive with Podman. If this machine cannot start a container, its unpacked files run instead."""
+"""Runs an OCI archive with Podman. Its unpacked files run instead if they need an emulator, or if this machine cannot
+start a container."""
 
 import json
 import os
@@ -28,7 +29,8 @@ def output(*command: object) -> str:
 
 
 class Image:
-    def __init__(self, archive: Path, folder: Path):
+    def __init__(self, archive: Path, folder: Path, emulator: Path | None = None):
+        self.emulator = emulator
         name, version, _ = archive.name.split("_")
         self.name = f"localhost/{name}:{version}"
         self.root = folder / "root"
@@ -46,6 +48,11 @@ class Image:
 
         self.podman = ["podman", f"--root={folder}/store", f"--runroot={folder}/run", f"--tmpdir={folder}/tmp",
                        "--runtime=runc", "--cgroup-manager=cgroupfs", "--events-backend=none"]
+        self.has_engine = False
+        if not emulator:
+            self._load(archive, folder)
+
+    def _load(self, archive: Path, folder: Path) -> None:
         # The probe uses no archive, so that a broken one cannot pass for a limit of the machine.
         output("cp", "--archive", "--link", self.root, folder / "probe")
         probe = subprocess.run([*self.podman, *RUN, "--network=none", "--rootfs", folder / "probe", "true"],
@@ -78,7 +85,11 @@ class Container:
                             program("chroot"), f"--userspec={image.config['User']}", str(root)]
             mounts = [["mount", "--mkdir", "--rbind", str(source), f"{root}{target}"]
                       for target, source in {"/dev": "/dev", "/proc": "/proc", **volumes}.items()]
-            lines = [*mounts, ["exec", *self._chroot, *(command or image.config["Entrypoint"])]]
+            command = command or image.config["Entrypoint"]
+            if image.emulator:
+                output("cp", image.emulator, root / "emulator")
+                command = ["/emulator", f"/usr/bin/{command[0]}", *command[1:]]
+            lines = [*mounts, ["exec", *self._chroot, *command]]
             start = host.command("unshare", "--pid", "--fork", "--mount-proc", "sh", "-ec",
                                  "\n".join(map(shlex.join, lines)))
         with (self._folder / "log").open("wb") as log:

@@ -6,6 +6,7 @@
 import http.server
 import json
 import os
+import platform
 import re
 import shutil
 import signal
@@ -24,6 +25,7 @@ from .containers import Container, Image, output
 DOWNLOADS = ROOT / "build/downloads"
 NOTICES = ROOT / "packaging/copyright"
 NODE, POD = "10.66.0.1", "10.66.0.2"
+NATIVE = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
 
 
 def download(pattern: str) -> Path:
@@ -50,13 +52,49 @@ class Application(http.server.BaseHTTPRequestHandler):
     do_POST = do_GET
 
 
-class Downloads(unittest.TestCase):
+class ImageChecks:
+    """What is true of node_image and client_image, for each processor."""
+
+    def test_the_images_keep_their_interfaces(self):
+        self.assertEqual(self.node_image.config["User"], "999:999")
+        self.assertCountEqual(self.node_image.config["Volumes"], ["/var/lib/nesoi"])
+        self.assertCountEqual(self.node_image.config["ExposedPorts"], ["6553/tcp", "6553/udp"])
+        self.assertEqual((self.node_image.root / "var/backups/nesoi").stat().st_uid, 999)
+        self.assertEqual(self.client_image.config["Entrypoint"], ["nesoi"])
+
+    def test_the_images_have_the_licence_notices_of_all_their_packages(self):
+        for image, own in (self.node_image, "nesoid"), (self.client_image, "nesoi-client"):
+            docs = image.root / "usr/share/doc"
+            packages = re.findall(r"(?m)^Package: (.*)", (image.root / "var/lib/dpkg/status").read_text())
+            self.assertEqual([name for name in packages if not (docs / name / "copyright").is_file()], [])
+            self.assertEqual((docs / own / "copyright").read_text(), NOTICES.read_text())
+            self.assertLessEqual(parse_licences(NOTICES), set(os.listdir(image.root / "usr/share/common-licenses")))
+
+    def test_the_images_trust_the_cas_of_debian_and_no_others(self):
+        for image in self.node_image, self.client_image:
+            self.assertEqual((image.root / "etc/ssl/certs/ca-certificates.crt").read_text().count("BEGIN CERTIFICATE"),
+                             len(os.listdir(image.root / "usr/share/ca-certificates/mozilla")))
+
+    def test_the_images_have_nothing_of_this_machine(self):
+        patterns = ("etc/hostname", "etc/hosts", "etc/resolv.conf", "etc/machine-id", "etc/apt/**/*.list",
+                    "etc/apt/**/*.sources", "etc/apt/auth.conf.d/*", "etc/apt/apt.conf.d/99*", "var/lib/apt/lists/*",
+                    "var/cache/apt/*.bin", "tmp/*")
+        for image in self.node_image, self.client_image:
+            self.assertEqual([file for one in patterns for file in image.root.glob(one) if file.stat().st_size], [])
+            files = [file for folder in ("etc/apt", "var/log") for file in (image.root / folder).rglob("*")]
+            texts = {file: file.read_bytes() for file in files if file.is_file() and "gpg" not in str(file)}
+            texts["description"] = json.dumps([image.manifest, image.description]).encode()
+            traces = rb"(?i)https?://|_proxy|/tmp/(nesoi|mmdebstrap)"
+            self.assertEqual([name for name, text in texts.items() if re.search(traces, text)], [])
+
+
+class Downloads(ImageChecks, unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.addClassCleanup(os.umask, os.umask(0o022))
         folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory(dir="/var/tmp")))
-        cls.node_image = Image(download("nesoid_*.oci.tar"), folder / "node")
-        cls.client_image = Image(download("nesoi-client_*.oci.tar"), folder / "client")
+        cls.node_image = Image(download(f"nesoid_*_{NATIVE}.oci.tar"), folder / "node")
+        cls.client_image = Image(download(f"nesoi-client_*_{NATIVE}.oci.tar"), folder / "client")
 
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -167,46 +205,14 @@ class Downloads(unittest.TestCase):
         self.assertEqual(sidecar.exit_code(), 0, sidecar.log())
         self.assertNotIn(POD, self.nesoi("get", "/srv/shop"))
 
-    def test_the_images_keep_their_interfaces(self):
-        self.assertEqual(self.node_image.config["User"], "999:999")
-        self.assertCountEqual(self.node_image.config["Volumes"], ["/var/lib/nesoi"])
-        self.assertCountEqual(self.node_image.config["ExposedPorts"], ["6553/tcp", "6553/udp"])
-        self.assertEqual((self.node_image.root / "var/backups/nesoi").stat().st_uid, 999)
-        self.assertEqual(self.client_image.config["Entrypoint"], ["nesoi"])
-
     def test_each_package_has_the_licence_notices(self):
         for package in DOWNLOADS.glob("*.deb"):
             output("dpkg-deb", "--extract", package, self.folder / package.name)
             notices = self.folder / package.name / "usr/share/doc" / package.name.partition("_")[0] / "copyright"
             self.assertEqual(notices.read_text(), NOTICES.read_text())
 
-    def test_the_images_have_the_licence_notices_of_all_their_packages(self):
-        for image, own in (self.node_image, "nesoid"), (self.client_image, "nesoi-client"):
-            docs = image.root / "usr/share/doc"
-            packages = re.findall(r"(?m)^Package: (.*)", (image.root / "var/lib/dpkg/status").read_text())
-            self.assertEqual([name for name in packages if not (docs / name / "copyright").is_file()], [])
-            self.assertEqual((docs / own / "copyright").read_text(), NOTICES.read_text())
-            self.assertLessEqual(parse_licences(NOTICES), set(os.listdir(image.root / "usr/share/common-licenses")))
-
     def test_the_static_client_has_the_licence_notices_and_the_texts_that_they_name(self):
         folder = self.folder / "licenses"
         self.assertEqual((folder / "nesoi").read_text(), NOTICES.read_text())
         for name in "nesoi", "libc6", "libcli11-dev", "libcurl4", "libssl3", "libstdc++6", "libyaml-0-2":
             self.assertLessEqual(parse_licences(folder / name), set(os.listdir(folder)), name)
-
-    def test_the_images_trust_the_cas_of_debian_and_no_others(self):
-        for image in self.node_image, self.client_image:
-            self.assertEqual((image.root / "etc/ssl/certs/ca-certificates.crt").read_text().count("BEGIN CERTIFICATE"),
-                             len(os.listdir(image.root / "usr/share/ca-certificates/mozilla")))
-
-    def test_the_images_have_nothing_of_this_machine(self):
-        patterns = ("etc/hostname", "etc/hosts", "etc/resolv.conf", "etc/machine-id", "etc/apt/**/*.list",
-                    "etc/apt/**/*.sources", "etc/apt/auth.conf.d/*", "etc/apt/apt.conf.d/99*", "var/lib/apt/lists/*",
-                    "var/cache/apt/*.bin", "tmp/*")
-        for image in self.node_image, self.client_image:
-            self.assertEqual([file for one in patterns for file in image.root.glob(one) if file.stat().st_size], [])
-            files = [file for folder in ("etc/apt", "var/log") for file in (image.root / folder).rglob("*")]
-            texts = {file: file.read_bytes() for file in files if file.is_file() and "gpg" not in str(file)}
-            texts["description"] = json.dumps([image.manifest, image.description]).encode()
-            traces = rb"(?i)https?://|_proxy|/tmp/(nesoi|mmdebstrap)"
-            self.assertEqual([name for name, text in texts.items() if re.search(traces, text)], [])
