@@ -45,7 +45,8 @@ ApiWarnings warnOfUnmatchedServices(const Store &store, const Policy &policy, co
     if (!unused.isEmpty())
         text = "No instance of " + policy.covers.toStdString() + " is in " + firstFewOf(unused).toStdString() + ". ";
     if (!elsewhere.empty())
-        text += "The policy names none of the services of " + nesoi::listOf(elsewhere) + ", so these still count. ";
+        text += "The policy names none of the services of " + nesoi::listOf(elsewhere)
+            + ", so these count for rollouts, but cause no automatic revert. ";
     if (text.empty())
         return {};
     return {ApiWarning::of("unmatched-services", text + "Compare --services with `nesoi instances`.")};
@@ -94,8 +95,12 @@ CountingServices::CountingServices(const Store &store, const ResourcePath &appli
         m_named = policy->services;
     if (purpose == Purpose::Reverts)
         m_findPolicy = std::move(findPolicy);
-    else if (m_named.isEmpty())
+    if (m_named.isEmpty() && purpose == Purpose::Rollouts)
         return;
+    if (!m_named.isEmpty() && purpose == Purpose::Reverts) {
+        m_rank = Rank::Named;
+        return;
+    }
     forEachServiceUsing(store, application,
                         [this](const ResourcePath &service) { m_rank = std::max(m_rank, rankOf(service)); });
 }

@@ -14,7 +14,9 @@ namespace nesoi
 /// The services whose instances decide about an application (docs/reference/policies.md#the-services-that-count).
 ///
 /// Each service has a rank, and the highest rank with an instance counts. That instance need not be alive, or other
-/// services would decide whenever production restarts or is cut off. The Store must outlive this object.
+/// services would decide whenever production restarts or is cut off. For reverts, named services count even without an
+/// instance: while production is stopped, a test system must not take its changes away.
+/// The Store must outlive this object.
 class CountingServices
 {
 public:

@@ -39,6 +39,13 @@ class CountingServices(PolicyTest):
     def give_tester_a_budget(self) -> str:
         return self.nesoi_as_admin("policy", "set", "gentle", "--covers", "/srv/dev", "--restart-budget", 1)
 
+    def assert_no_revert(self) -> None:
+        other = "/app/shop_other"  # Its revert shows when to look.
+        self.refuse(["/srv/shop/other"], self.write(OLD, other, 201), self.write(NEW, other), other)
+        eventually("the other one is reverted", lambda: ("version-reverted", other) in self.entries())
+        self.assertEqual(self.file(self.node), NEW)
+        self.assertNotIn(("revert-blocked", SHOP), self.entries())
+
     def test_the_field_is_checked_kept_listed_and_removed(self):
         for wrong in [], "/srv/shop", [1], ["shop"], ["/app/shop"], ["/srv/shop/web1"], ["/srv/*p"], ["/srv/a"] * 101:
             answer = self.ask("admin", 400, "PUT", POLICY, {"name": "prod", "covers": SHOP, "services": wrong})
@@ -77,11 +84,14 @@ class CountingServices(PolicyTest):
         for host in PRODUCTION:
             self.register(self.node, host, version, ttl=0.1)
         self.refuse([TESTER], self.base, version)
-        other = "/app/shop_other"  # It runs in no named service, so its tester decides. That shows when to look.
-        self.refuse(["/srv/dev/two"], self.write(OLD, other, 201), self.write(NEW, other), other)
-        eventually("the other one is reverted", lambda: ("version-reverted", other) in self.entries())
-        self.assertEqual(self.file(self.node), NEW)
-        self.assertNotIn(("revert-blocked", SHOP), self.entries())
+        self.assert_no_revert()
+
+    def test_a_tester_causes_no_revert_after_production_has_stopped(self):
+        self.protect(auto_revert=True, services=["/srv/shop"])
+        for host in PRODUCTION:
+            self.ask("admin", 204, "DELETE", host)
+        self.refuse([TESTER], self.base, self.write(NEW))
+        self.assert_no_revert()
 
     def test_a_tester_prevents_no_revert_and_hides_no_obstacle(self):
         self.protect(auto_revert=True, services=["/srv/shop"])
