@@ -276,8 +276,14 @@ Result<Document, Problem> parseDocument(const ResourcePath &path, QByteArrayView
 Result<Document, Problem> parseHostDocument(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,
                                             const DocumentContext &)
 {
-    auto object = parseNamed(path, body, limits);
-    if (auto problem = object ? checkHost(*object, limits) : object.error())
+    auto object = parseCanonicalObject(body, limits.maxDepth);
+    if (!object)
+        return object.error();
+    if (object->find("name") == nullptr) // The Nesoi of 2011 needs only `endpoints`.
+        object->set({"name", Type::String, jsonString(path.name()), path.name().toByteArray()});
+    if (auto problem = checkName(*object, path))
+        return *std::move(problem);
+    if (auto problem = checkHost(*object, limits))
         return *std::move(problem);
     return printDocument(path, *std::move(object));
 }

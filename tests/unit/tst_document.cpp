@@ -34,6 +34,7 @@ class TestDocument : public QObject
 private Q_SLOTS:
     void anApplicationHasRoomForItsTime();
     void aHostHasRoomForItsTime();
+    void aHostTakesAMissingNameFromItsPath();
     void aHookHasNoTime();
     void aClientsOwnTimeIsDropped();
     void stampingPutsTheTimeInItsPlace();
@@ -99,6 +100,13 @@ void TestDocument::aHostHasRoomForItsTime()
                         "  \"updated_at\": \"0000-00-00 00:00:00.000000\"\n"
                         "}\n"));
     QCOMPARE(document->text.sliced(document->updatedAtOffset, 26), QByteArray("0000-00-00 00:00:00.000000"));
+}
+
+void TestDocument::aHostTakesAMissingNameFromItsPath()
+{
+    const auto document = parseDocument(host, R"({"endpoints":{}})", {});
+    QVERIFY(document);
+    QCOMPARE(document->text, parseDocument(host, R"({"name":"host1","endpoints":{}})", {})->text);
 }
 
 void TestDocument::aHookHasNoTime()
@@ -209,7 +217,6 @@ void TestDocument::badBodiesAreRefused_data()
     app("name and NUL", R"({"name":"dm\u0000","config":{}})", "name-mismatch", "/name");
     app("no config", R"({"name":"dm"})", "missing-member", "");
     app("config inside", R"({"name":"dm","a":{"config":1}})", "missing-member", "");
-    srv("host without name", R"({"endpoints":{}})", "missing-member", "");
     srv("the service's name", R"({"name":"dm","endpoints":{}})", "name-mismatch", "/name");
     srv("no endpoints", R"({"name":"host1"})", "missing-member", "");
     srv("endpoints an array", R"({"name":"host1","endpoints":[]})", "wrong-type", "/endpoints");
