@@ -62,4 +62,20 @@ bool FolderContent::hasSubfolder(const std::string &path) const
     return inner != files.end() && inner->first.starts_with(path + '/');
 }
 
+bool FolderContent::keepFilesOf(const FolderContent &earlier)
+{
+    const std::size_t before = files.size();
+    for (const auto &[path, file] : earlier.files) {
+        bool isTaken = files.contains(path) || hasSubfolder(path);
+        for (std::size_t end = path.find('/'); end != std::string::npos; end = path.find('/', end + 1))
+            isTaken |= files.contains(path.substr(0, end));
+        if (isTaken || earlier.edits.contains(path)) // An edited file stays anyway, and a deleted one is gone.
+            continue;
+        files.emplace(path, file);
+        if (earlier.secrets.contains(path))
+            secrets.insert(path);
+    }
+    return files.size() > before;
+}
+
 } // namespace nesoi::client

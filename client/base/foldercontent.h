@@ -31,6 +31,8 @@ struct FolderContent {
     /// Returns whether a file has a secret or a private key, so that other users must not read it.
     [[nodiscard]] bool isPrivate(const std::string &path) const;
     [[nodiscard]] bool hasSubfolder(const std::string &path) const;
+    /// Adds the files of an earlier version that this one lacks and has a place for. Returns whether there were any.
+    bool keepFilesOf(const FolderContent &earlier);
 };
 
 } // namespace nesoi::client

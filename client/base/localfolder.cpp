@@ -196,12 +196,18 @@ Result<LocalFolder, Error> readLocalFolder(const std::string &path, std::optiona
         return Error{faults};
     LocalFolder folder{{}, std::move(walk.skipped), std::move(walk.links)};
     const bool hasFormat = format && format != ConfigFormat::Folder;
+    std::vector<std::string> scripts;
     for (const std::string &file : walk.files) {
         const auto bytes = readInWorkingTree(walk.top / file, walk.workingTree, maxFileDocumentBytes);
         if (!bytes)
             return bytes.error();
         folder.files.emplace(file, fileOfBytes(*bytes, hasFormat ? *format : formatOfFileName(file)));
+        if (bytes->starts_with("#!") && access((walk.top / file).c_str(), X_OK) == 0)
+            scripts.push_back(file);
     }
+    if (!scripts.empty())
+        log("Note: Nesoi stores no permissions, so a host that lacks " + listOf(scripts)
+            + " gets no execute permission with it. Start such a script through its interpreter.");
     return folder;
 }
 

@@ -41,6 +41,7 @@ int putSecret(CommonOptions &common, const std::string &name, bool isExact)
         log("Applications keep the version that they have. To roll this one out: nesoi secret rotate " + name
             + " --to latest");
         log("If it must change together with a file or another secret: nesoi rollout PATH FILE --secret " + name);
+        log("The next nesoi apply of these applications also takes this version.");
     }
     return Success;
 }

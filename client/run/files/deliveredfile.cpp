@@ -225,6 +225,9 @@ std::optional<Error> DeliveredFile::replace(const Configuration &next, Overwrite
 {
     m_hasLeftover = false;
     undoEditOfStoppingProgram();
+    if (writeWithLeavingFiles(next.bytes))
+        return std::nullopt;
+    endWaitForRestart();
     if (m_options.keepsEdits && m_edits.isNew() && isRegular() && wouldKeepEdit(m_path, next.bytes)) {
         putBack();
         if (m_file.readEdit()) { // It is from before the first run with --keep-edits.
@@ -250,6 +253,35 @@ std::optional<Error> DeliveredFile::replace(const Configuration &next, Overwrite
     if (!problem && std::exchange(m_placement, std::nullopt))
         placementFile().remove();
     return problem;
+}
+
+/// A program that is to be restarted serves until its drain and its stop have ended, and may open its files for each
+/// request. So the files that leave a folder stay as a placement, which also ends if this process is killed.
+/// Returns false if the bytes need an ordinary write.
+bool DeliveredFile::writeWithLeavingFiles(const std::string &bytes)
+{
+    const bool restarts = m_options.hasProgram() && m_options.onChange == RunOptions::OnChange::Restart;
+    if (!m_folder || !restarts || m_isStarting || (m_placement && !m_placement->awaitsRestart))
+        return false;
+    const std::optional<FolderContent> present = FolderContent::parse(m_folder->read().value_or(""));
+    std::optional<FolderContent> both = FolderContent::parse(bytes);
+    if (!present || !both || !both->keepFilesOf(*present))
+        return false;
+    const std::optional<Placement> earlier = std::exchange(m_placement, Placement{both->print(), bytes, true});
+    if (keepPlacement() && !m_folder->place(*m_placement->bytes)) {
+        m_folder->expect(bytes);
+        return true;
+    }
+    m_placement = earlier;
+    if (!m_placement || !keepPlacement())
+        placementFile().remove();
+    return false;
+}
+
+void DeliveredFile::endWaitForRestart()
+{
+    if (m_placement)
+        m_placement->awaitsRestart = false;
 }
 
 /// Sets the present edit aside, and writes the new bytes. If the file returns to a version, it gets its edit back.
@@ -318,6 +350,7 @@ std::optional<Error> DeliveredFile::writeBack(const std::optional<std::string> &
 
 bool DeliveredFile::restoreGoodFile()
 {
+    endWaitForRestart();
     putBack();
     undoEditOfStoppingProgram();
     const std::optional<Configuration> good = isRegular() ? readGoodFile(m_anchor) : std::nullopt;
@@ -359,6 +392,7 @@ std::optional<Error> DeliveredFile::place(const std::string &bytes)
         if (!keepPlacement() && !std::exchange(m_hasWarned, true))
             log(copyProblem("verification").text);
     }
+    endWaitForRestart();
     m_placement->bytes = bytes;
     std::optional<Error> problem = target().place(bytes);
     if (problem) // A part of the file may be overwritten.
@@ -374,7 +408,7 @@ bool DeliveredFile::keepPlacement() const
 
 void DeliveredFile::putBack()
 {
-    if (!m_placement)
+    if (!m_placement || m_placement->awaitsRestart)
         return;
     m_placement->bytes.reset();
     const std::optional<std::string> &before = m_placement->before;

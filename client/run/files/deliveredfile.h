@@ -46,6 +46,9 @@ public:
     [[nodiscard]] bool hasLeftover() const { return m_hasLeftover; }
     void dropLeftover();
 
+    /// Call it before a write. Until a start, the files that leave a folder stay for the program that is to be
+    /// restarted.
+    void setStarting(bool isStart) { m_isStarting = isStart; }
     /// Returns `isNeeded` for the writes. isStart: the program starts next. hasChanged: it lacks the new bytes.
     [[nodiscard]] bool needsWrite(bool isStart, bool hasChanged) const;
     /// Writes a version that is no candidate. isNeeded: false if the program has these bytes. position: optional; see
@@ -104,6 +107,7 @@ private:
     struct Placement {
         std::optional<std::string> bytes{}; ///< Nothing if it is not known what the file has
         std::optional<std::string> before{}; ///< Nothing if the file did not exist
+        bool awaitsRestart = false; ///< It is no verification, but has the files that leave. putBack() keeps it.
     };
 
     [[nodiscard]] WatchedPath &target() { return m_folder ? static_cast<WatchedPath &>(*m_folder) : m_file; }
@@ -114,6 +118,8 @@ private:
     void becomeFolder();
     [[nodiscard]] std::optional<Error> writeGood(const Configuration &content, Overwrite overwrite);
     [[nodiscard]] std::optional<Error> replace(const Configuration &next, Overwrite overwrite);
+    [[nodiscard]] bool writeWithLeavingFiles(const std::string &bytes);
+    void endWaitForRestart();
     void recallBase();
     void undoEditOfStoppingProgram();
     void noteBase(const Configuration &content, const std::string &position);
@@ -140,6 +146,7 @@ private:
     std::optional<ConfigFormat> m_format; ///< Of the last write(), for a file that is restored
     std::string m_position; ///< Likewise
     std::optional<Placement> m_placement;
+    bool m_isStarting = true;
     bool m_hasLeftover = false;
     bool m_owesReload = false;
     std::optional<std::string> m_loaded; ///< content() before the reload was owed

@@ -66,6 +66,25 @@ std::string textOfNote(const std::filesystem::path &note)
     return std::filesystem::read_symlink(note, error);
 }
 
+/// Returns the space that the files and subfolders of `earlier` need beyond what `next` has at their paths.
+std::size_t spaceToReturn(const FolderContent &earlier, const FolderContent &next, blksize_t blockSize)
+{
+    const auto block = static_cast<std::size_t>(std::clamp<blksize_t>(blockSize, 512, 4096));
+    const auto blocksOf = [block](const ConfigFile &file) { return (file.bytes().size() + block - 1) / block; };
+    std::size_t blocks = 0;
+    std::set<std::string> subfolders;
+    for (const auto &[path, file] : earlier.files) {
+        const auto successor = next.files.find(path);
+        const std::size_t needed = blocksOf(file);
+        blocks += needed - std::min(needed, successor == next.files.end() ? 0 : blocksOf(successor->second));
+        for (const std::string &subfolder : subfoldersOf(path)) {
+            if (!next.hasSubfolder(subfolder))
+                subfolders.insert(subfolder);
+        }
+    }
+    return (blocks + subfolders.size()) * block;
+}
+
 bool replaceNote(const FolderEntry &note, const std::string &text)
 {
     const FolderEntry next = note.temporary();
@@ -153,7 +172,7 @@ FolderWriter::StrayFiles FolderWriter::findStrayFiles()
 {
     StrayFiles found;
     for (const std::string &path : m_strayFiles[m_name]) {
-        if (storeEntry(path, ".note").exists()) // The edit is an original for now, and may return.
+        if (storeEntry(path, ".note").exists()) // A write was interrupted, and has the path again.
             continue;
         const FolderEntry entry = m_root.at(path);
         const FolderEntry note = storeEntry(path, ".left");
@@ -300,6 +319,8 @@ bool FolderWriter::write(const std::string &bytes, Overwrite overwrite)
     const bool isUrgent = isLackOfSpace(errno) && overwrite == Overwrite::AlsoIfDiskIsFull;
     if (!hasCopy && (!isUrgent || !intent.open(O_WRONLY | O_CREAT)))
         return fail(intent);
+    const FolderEntry reserve = m_store.at(m_name + ".reserve");
+    std::ignore = reserve.remove();
     m_isMixed = true;
     m_versions.push_back(*next);
     if (!apply(*next, overwrite)
@@ -308,6 +329,8 @@ bool FolderWriter::write(const std::string &bytes, Overwrite overwrite)
         return false;
     }
     m_isMixed = !intent.remove();
+    if (const std::size_t size = spaceToReturn(written(), *next, m_store.status().st_blksize); size > 0)
+        std::ignore = reserve.write(std::string(size, '\0'), own, Overwrite::IfIrreplaceable);
     m_isStoreReplaced = false;
     m_versions = {*next};
     if (!m_checksumEntry.write(stableHashOf(bytes)))
@@ -415,7 +438,7 @@ bool FolderWriter::deliver(const std::string &path, const FolderContent &next, O
     const auto edit = next.edits.find(path);
     const std::string bytes = (edit != next.edits.end() && edit->second ? *edit->second : next.files.at(path)).bytes();
     const bool isThere = hasBytes(entry, bytes);
-    if (!isThere && m_notes.contains(path))
+    if (!isThere && (m_notes.contains(path) || isStray(path)))
         keepEdit(path);
     if (!takeOver(path) || !claim(path, true))
         return false;
@@ -438,6 +461,9 @@ bool FolderWriter::deliver(const std::string &path, const FolderContent &next, O
         return fail(entry.path().string()
                     + " cannot get a secret, because all users can read it, and it belongs to another one. Use chmod "
                       "o= on it.");
+    if (becomesPrivate)
+        log("Warning: " + entry.path().string() + " gets a secret, so only its owner and its group can still read it. "
+            + "If the program runs as another user, use chgrp on the file.");
     if (status.st_nlink > 1 && !entry.remove()) // Overwriting would also change a file elsewhere.
         return fail(entry);
     return entry.write(bytes, entry.attainable(permissions, hasSecret), overwrite) || fail(entry);
@@ -452,12 +478,14 @@ bool FolderWriter::claim(const std::string &path, bool mayStay)
     dropNote(path);
     const FolderEntry entry = m_root.at(path);
     const FolderEntry note = storeEntry(path, ".note");
-    const bool exists = entry.exists();
-    if (!note.makeLink(startOfNote(m_name, exists) + path))
+    const bool hasOriginal = entry.exists() && !isStray(path);
+    if (!note.makeLink(startOfNote(m_name, hasOriginal) + path))
         return fail(note);
-    m_notes[path] = exists;
-    if (!exists)
+    m_notes[path] = hasOriginal;
+    if (!hasOriginal) {
+        std::ignore = storeEntry(path, ".left").remove();
         return true;
+    }
     if (S_ISLNK(entry.status().st_mode))
         log("The link " + entry.path().string() + " is replaced, so it no longer follows its target.");
     const std::optional<FilePermissions> permissions = FilePermissions::of(entry.path());
@@ -486,6 +514,13 @@ void FolderWriter::noteStrayFile(const std::string &path)
     if (note.remove() && note.makeLink(startOfStrayNote(m_name) + path))
         m_strayFiles[m_name].insert(path);
     log(m_root.at(path).path().string() + " is no longer in /app/" + m_name + ". It stays, because it was edited.");
+}
+
+/// Returns whether the path has an edited file that has left an application. That is no original: as one, it would
+/// return long after it was discarded.
+bool FolderWriter::isStray(const std::string &path) const
+{
+    return storeEntry(path, ".left").exists();
 }
 
 /// Returns whether the path has something that no version has put there. A folder is no edit.

@@ -84,6 +84,7 @@ private:
     [[nodiscard]] bool claim(const std::string &path, bool mayStay);
     void dropNote(const std::string &path);
     void noteStrayFile(const std::string &path);
+    [[nodiscard]] bool isStray(const std::string &path) const;
     [[nodiscard]] bool isEdited(const std::string &path) const;
     void keepEdit(const std::string &path) const;
     [[nodiscard]] FolderEntry storeEntry(const std::string &path, const char *extension) const;

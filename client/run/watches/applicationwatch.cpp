@@ -389,6 +389,7 @@ std::optional<Error> ApplicationWatch::writeFile(const SharedOffer &offer, bool 
         return problem;
     if (!offer->configuration.pins.empty())
         m_file.warnIfPublic();
+    m_file.setStarting(isStart);
     const bool isNeeded = m_file.needsWrite(isStart, m_ledger.hasChanged());
     if (offer->isOriginal())
         return m_file.writeBack(m_file.original(), isNeeded);

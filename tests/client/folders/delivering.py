@@ -8,11 +8,13 @@ import json
 import os
 import re
 import signal
+import time
 
 from support.client.deliveredfolders import OFFLINE, RUN, FolderTest, line, permissions, tree
 from support.client.running import AS_USER, GROUP, SHOP
 from support.needs import USER, needs
 from support.patience import eventually
+from support.processes import Client
 
 ONE = {"a.conf": "1", "same.conf": "same", "sites/old.conf": "1"}
 TWO = {"a.conf": "2", "same.conf": "same", "more/deep/new.conf": "2"}
@@ -125,11 +127,6 @@ class Changes(FolderTest):
         self.shell("printf mine >conf/sites/old.conf")
         self.await_using(self.store(TWO))
         self.await_stray_file(True)
-        self.await_using(self.store(ONE))
-        self.await_stray_file(False)
-        self.assertEqual(tree(self.conf), ONE)
-        self.await_using(self.store(TWO))
-        self.await_stray_file(True)
 
         client.stop()
         self.start_sidecar("--ttl 3").await_output("may still read the edited file sites/old.conf")
@@ -138,6 +135,64 @@ class Changes(FolderTest):
         self.shell("rm conf/sites/old.conf")
         self.await_stray_file(False)
         self.assertEqual(list(self.conf.glob(".nesoi-folder/*.left")), [])
+
+    def test_an_edit_that_a_rollback_has_discarded_never_returns(self):
+        self.start_sidecar("--ttl 3", ONE)
+        self.shell("printf mine >conf/sites/old.conf")
+        self.await_using(self.try_out(TWO))
+        self.await_stray_file(True)
+        self.end_rollout("abort")
+        self.await_stray_file(False)
+        self.assertEqual([copy.read_text() for copy in self.folder.glob("cache/nesoi/run/edited-*")], ["mine"])
+        self.await_using(self.store(TWO))
+        self.await_loads(ONE, TWO | {"sites/old.conf": "mine"}, ONE, TWO)
+
+    def test_an_edited_file_that_fails_the_verification_can_be_deleted(self):
+        self.start_sidecar("--verify-in-place 'test ! -e conf/sites/old.conf -o ! -e conf/more'", ONE)
+        self.shell("printf mine >conf/sites/old.conf")
+        self.await_refusal(self.store(TWO), "verify")
+        self.assertEqual(tree(self.conf), ONE | {"sites/old.conf": "mine"})
+        self.shell("rm conf/sites/old.conf")
+        self.await_using(self.store(TWO | {"a.conf": "3"}))
+        self.assertEqual(tree(self.conf), TWO | {"a.conf": "3"})
+
+    def start_with_slow_stop(self) -> Client:
+        """The program exits only when there is a file "go", and then loads the folder once more."""
+        self.store(ONE)
+        (self.folder / "program").write_text("trap 'touch stopping; until test -e go; do sleep 0.1; done; ./load; exit'"
+                                             " TERM; ./load; while :; do sleep 0.1; done")
+        client = self.start(f"{RUN} --on-change restart --stop-timeout 600 --verify ./verify -- sh program")
+        self.addCleanup((self.folder / "go").touch)
+        self.await_loads(ONE)
+        self.store(TWO)
+        eventually("the program is stopping", (self.folder / "stopping").exists)
+        return client
+
+    def test_a_file_that_leaves_stays_until_the_program_has_stopped(self):
+        self.start_with_slow_stop()
+        (self.folder / "go").touch()
+        self.await_loads(ONE, ONE | TWO, TWO)
+        self.assertFalse((self.conf / "sites").exists())
+
+    def test_a_kill_during_a_restart_leaves_no_such_file_for_a_start_without_nodes(self):
+        self.start_with_slow_stop().kill()
+        self.shell(f"{RUN} {OFFLINE} -- ./verify")
+        self.assertEqual(self.noted("verify")[-1], line(TWO))
+
+    def test_each_write_gets_a_later_second(self):
+        for options in "", "--in-place":
+            self.deliver(ONE, options)
+            earlier = int(time.time()) + 8  # As after several writes within a second.
+            os.utime(self.conf / "a.conf", (earlier, earlier))
+            self.deliver(TWO, options)
+            self.assertGreater(int((self.conf / "a.conf").stat().st_mtime), earlier)
+
+    def test_the_log_warns_if_a_secret_hides_a_file_from_other_users(self):
+        self.put_secret(KEY)
+        self.shell("mkdir --mode 755 conf")
+        self.deliver({"users": "public"})
+        self.assertRegex(self.deliver({"users": "nesoi-secret(db)"}), "users gets a secret.* use chgrp")
+        self.assertNotIn("chgrp", self.deliver({"users": "nesoi-secret(db)", "new": "nesoi-secret(db)"}))
 
     def test_an_edited_file_that_has_left_is_still_reported_after_a_renaming(self):
         self.deliver(ONE)

@@ -149,6 +149,12 @@ class WholeFolders(FolderTest):
         self.expect(0, "diff", SHOP, self.source)
         self.assertIn("Nothing differs", self.expect(0, "rollout", SHOP, self.source).stdout)
 
+    def test_a_script_gets_a_note_on_its_execute_permission(self):
+        for name, mode in ("start", 0o755), ("library", 0o644):
+            (self.source / name).write_text("#!/bin/sh\n")
+            (self.source / name).chmod(mode)
+        self.assertIn("lacks start gets no execute permission", self.expect(0, "put", CONFIG, self.source).stderr)
+
     def test_a_private_key_is_saved_for_its_owner_and_a_link_is_named(self):
         (self.source / "tls.key").write_text("-----BEGIN PRIVATE KEY-----\nMC4CAQAw\n-----END PRIVATE KEY-----\n")
         (self.source / "enabled").symlink_to("main.conf")

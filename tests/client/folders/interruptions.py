@@ -137,6 +137,14 @@ class FoldersOnFullDisks(FolderTest):
         self.end_rollout("abort")
         self.await_loads(self.first, candidate, self.first)
 
+    def test_a_rollback_needs_no_space_for_the_files_that_the_candidate_has_removed(self):
+        first = self.first | {"more/large.conf": "1" * 10_000}
+        self.start_sidecar(files=first)
+        self.await_using(self.try_out({"0.conf": "2"}))
+        self.fill()
+        self.end_rollout("abort")
+        self.await_loads(first, {"0.conf": "2"}, first)
+
     def test_a_fallback_needs_no_space(self):
         self.store(self.first)
         self.run_once("--fallback 600")
