@@ -12,7 +12,7 @@ import { element } from './dom.js';
 import { allDrafts, discardDraft } from './drafts.js';
 import { addressOf, editorAddress, mayWrite, ownName } from './page.js';
 import { describeFailure, lookOfChange, stepsCard } from './steps.js';
-import { badge, button, card, cardBody, digitsOf, nameOf, notice, timeAgo, unquoted, warningNotices }
+import { badge, button, card, cardBody, counted, digitsOf, nameOf, notice, timeAgo, unquoted, warningNotices }
   from './widgets.js';
 
 /**
@@ -140,6 +140,18 @@ function abortButton(path, { version }) {
   }), '.danger');
 }
 
+/** @type {(path: string, rollout: Rollout) => Content} */
+function hurryButton(path, { version }) {
+  const address = `${path}/rollout/abort${queryText({ version, now: 'true' })}`;
+  return button('Roll back now…', () => confirmWrite('POST', address, 'All instances return now.', {
+    title: `Roll back all instances of ${nameOf(path)} at once`,
+    text: 'The instances no longer wait for each other. If they restart for a change, the service is down meanwhile.',
+    action: 'Roll back all at once',
+    isDestructive: true,
+    reason: 'required',
+  }), '.danger');
+}
+
 /** @implements {View} */
 export class ChangeView {
   #frame;
@@ -226,10 +238,13 @@ export class ChangeView {
     const { tone, label } = lookOfChange(record.state);
     const options = Object.entries(proposal?.options ?? {});
     const approvers = record.approved_by?.join(', ');
-    const isReturning = this.#turns?.phase === 'returning';
     /** @param {Instance} instance */
     const keepsChange = ({ state, applications }) =>
       state === 'serving' && applications[path]?.version === rollout?.version;
+    // Without a leader, the turns do not say that a rollback has begun.
+    const isRolledBack = (record.state === 'aborted' || record.state === 'taken-back') && !this.#change?.etag;
+    const keeping = isRolledBack ? list.instances.filter(keepsChange).length : 0;
+    const isReturning = this.#turns?.phase === 'returning' || keeping > 0;
     const isLive = record.state === 'running' || record.state === 'promoting' || isReturning;
     // A comparison that was read a moment later than its record can belong to the next change.
     const differences = this.#comparison.result;
@@ -250,8 +265,10 @@ export class ChangeView {
             element('p.lead', { role: 'status' },
               rollout ? describeRollout(rollout) : proposal && describeProposal(proposal)),
             rollout && describeSequel(rollout, this.#versions),
-            isReturning && (list.next || list.instances.some(keepsChange))
-              && element('p', {}, 'Instances are still returning to the stored version.'),
+            rollout && isReturning && (list.next || keeping > 0) && [
+              element('p', {}, 'Instances are still returning to the stored version.',
+                !list.next && ` The change still runs on ${counted(keeping, 'instance')}.`),
+              this.paths.every(mayWrite) && element('div.actions', {}, hurryButton(path, rollout))],
             isMatching && differences && (record.state === 'waiting' || record.state === 'running')
               && warningNotices([...differences.warnings, ...record.state === 'waiting' && differences.masked
                 ? ['Part of this change is masked. To see all that you approve, use Show secrets.'] : []]),

@@ -112,7 +112,7 @@ export class Overview {
       this.#expanded.add(title);
       redraw();
     };
-    return entries.length > 0 && card(title, null, entryList(shown), shown.length < entries.length
+    return entries.length > 0 && card(title, null, entryList(shown, entries), shown.length < entries.length
       && element('div.card-foot', {}, button(`Show ${entries.length - shown.length} more`, expand)));
   }
 

@@ -31,11 +31,15 @@ function deliveryCell({ failures, last_delivery: time, last_status: status }) {
 }
 
 /** @param {Instance} instance */
-function maintenanceButton({ host, out_of_service: isOut }) {
+function maintenanceButton({ host, out_of_service: isOut, applications }) {
   const name = nameOf(host);
+  const tried = Object.keys(applications).filter((path) => applications[path].status === 'candidate');
+  const rolloutNote = ` It is trying a change of ${tried.join(', ')}, which can then pass without any traffic. `
+    + 'If that change is the problem, abort its rollout instead.';
   const takeOut = () => confirmWrite('PUT', `${host}/maintenance`, `${name} is out of service.`, {
     title: `Take ${name} out of service`,
-    text: 'Discovery leaves the host out until it is put back. Its program keeps running.',
+    text: 'Discovery leaves the host out until it is put back. Its program keeps running.'
+      + (tried.length > 0 ? rolloutNote : ''),
     action: 'Take out of service',
     isDestructive: true,
   });
@@ -94,7 +98,7 @@ export class Service {
     this.#hosts = new Map(Object.entries(hosts));
     this.#maintenance = maintenance ?? {};
     this.#hooks = hooks;
-    this.#entries = status.entries;
+    this.#entries = [...status.entries, ...status.related ?? []];
   }
 
   show() {

@@ -12,6 +12,23 @@ import { badge, timeAgo } from './widgets.js';
  * @import {Look} from './widgets.js'
  */
 
+/** The types that one outage can have, from its cause to its effects, as in statusproblems.cpp. */
+const typesOfOutage = ['secret-destroyed', 'token-refused', 'service-unhealthy', 'instances-unhealthy',
+  'application-deleted', 'revert-blocked', 'version-refused', 'instances-waiting', 'health-flapping', 'floor-holding',
+  'hosts-missing', 'service-down', 'service-gone', 'master-lost', 'hosts-expired'];
+
+/**
+ * Returns the entry that explains an entry best: itself, or another one with the same path. The advice for an effect
+ * would be wrong, such as to delete expired hosts whose token was refused.
+ * @type {(entry: StatusEntry, entries: StatusEntry[]) => StatusEntry}
+ */
+function causeOf(entry, entries) {
+  const rank = typesOfOutage.indexOf(entry.type);
+  const causes = typesOfOutage.slice(0, Math.max(rank, 0))
+    .flatMap((type) => entries.find((other) => other.type === type && other.path === entry.path) ?? []);
+  return causes[0] ?? entry;
+}
+
 /** @param {StatusEntry} entry */
 export function isChangeInProgress({ type }) {
   return type === 'rollout-waiting' || type === 'rollout-running';
@@ -35,9 +52,12 @@ function addressOfEntry({ type, path }) {
   return subject ? addressOf(isOfRollout ? `${subject}/rollout` : subject) : null;
 }
 
-/** @param {StatusEntry[]} entries */
-export function entryList(entries) {
-  return element('ul.entries', {}, entries.map((entry) => {
+/**
+ * @param {StatusEntry[]} shown
+ * @param {StatusEntry[]} entries All that are known, which may explain the shown ones.
+ */
+export function entryList(shown, entries = shown) {
+  return element('ul.entries', {}, shown.map((entry) => {
     const { by, reason } = entry.details;
     const { tone, label } = lookOfEntry(entry);
     const href = addressOfEntry(entry);
@@ -48,7 +68,8 @@ export function entryList(entries) {
         element('p', {}, element(href ? 'a.subject' : 'span.subject', { href }, entry.path), ' ', entry.summary),
         (by || reason) && element('p', {}, by && element('strong', {}, by), by && reason && ': ',
           reason && element('bdi', {}, reason)),
-        element('p.muted', {}, timeAgo(entry.since), !isChangeInProgress(entry) && ` · ${entry.next_step}`)),
+        element('p.muted', {}, timeAgo(entry.since),
+          !isChangeInProgress(entry) && ` · ${causeOf(entry, entries).next_step}`)),
       isChangeInProgress(entry)
         && element('a.button.primary', { href, 'aria-label': `${action} ${entry.path}` }, action));
   }));

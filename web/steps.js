@@ -102,8 +102,8 @@ export function stepsCard(rollout, { application, list, turns, readings }) {
   const sites = new Map(rollout.waves?.sites.flatMap(({ label, hosts }) => hosts.map((host) => [host, label])));
   const isRunning = rollout.state === 'running';
   /** @param {Instance | undefined} instance */
-  const hasChange = (instance) =>
-    instance?.state === 'serving' && instance.applications[application]?.status === 'candidate';
+  const hasChange = (instance) => (instance?.state === 'serving' || instance?.state === 'disabled')
+    && instance.applications[application]?.status === 'candidate';
 
   /** @param {string} host */
   const chip = (host) => {
@@ -112,7 +112,8 @@ export function stepsCard(rollout, { application, list, turns, readings }) {
     const isUntouched = look?.tone === 'good';
     return element('li', { key: host, title: host },
       look && dot(isUntouched ? 'neutral' : look.tone), nameOf(host),
-      look && !isUntouched && !hasChange(instance) && element('span.muted', {}, look.label));
+      look && !isUntouched && (!hasChange(instance) || instance?.out_of_service)
+        && element('span.muted', {}, look.label));
   };
   const steps = rollout.steps.map((hosts, index) => {
     const { tone, label } = lookOfStep(rollout, index + 1);

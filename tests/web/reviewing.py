@@ -43,6 +43,42 @@ class ReviewInPageTest(PageTest):
         status, body = self.node.request("GET", "/app/shop/rollout/proposal")
         return json.loads(body) if status == 200 else self.node.get("/app/shop/rollout")
 
+    def start_rollout_on_hosts(self, *names: str) -> dict:
+        """The hosts have no instances, so they keep the candidate whatever happens."""
+        def report(version: str) -> None:
+            for name in names:
+                self.node.put(f"/srv/shop/{name}", {"endpoints": {}, "ttl": 600, "nesoi_rollout": 1, "nesoi_turns": 1,
+                                                    "using": {"/app/shop": version}})
+        report(self.node.get("/app/shop")["updated_at"])
+        rollout = self.propose(CHANGED, "A new checkout", bake=600)
+        report(rollout["version"])
+        return rollout
+
+    def test_a_rollback_shows_who_keeps_the_change_and_can_be_hurried(self):
+        self.start_rollout_on_hosts("web1", "web2")
+        self.open("#/app/shop/rollout")
+        self.sign_in(self.bob)
+        self.browser.click("Abort…")
+        self.browser.click("Abort rollout")
+        self.browser.await_text("The change still runs on 2 instances.")
+        self.browser.click("Roll back now…")
+        self.browser.fill("Reason", "All requests fail")
+        self.browser.click("Roll back all at once")
+        self.browser.await_text("All instances return now.")
+        self.assertEqual(self.node.get("/app/shop/rollout/turns")["phase"], "returned")
+
+    def test_taking_a_canary_out_warns_that_its_rollout_continues(self):
+        self.start_rollout_on_hosts("web1")
+        self.open("#/srv/shop")
+        self.sign_in(self.bob)
+        self.browser.click("Take out web1")
+        self.browser.await_text("It is trying a change of /app/shop", "dialog")
+        self.browser.click("Take out of service")
+        self.browser.await_text("web1 is out of service.")
+        self.open("#/app/shop/rollout")
+        self.browser.await_text("Healthy with the change: 1 of 1")
+        self.browser.await_text("out of service", ".chips")
+
     def test_a_link_in_the_chat_leads_through_sign_in_and_approval_to_the_promotion(self):
         chat = Receiver(self, 200)
         self.start_fleet(4, 1)

@@ -87,6 +87,20 @@ class WatchInPageTest(PageTest):
         self.browser.await_text("current", "table")
         self.picture("instances")
 
+    def test_the_effects_of_an_outage_get_the_advice_for_its_cause(self):
+        self.start_nodes()
+        token = self.add_token("shop", {"/srv/shop": "write"})
+        self.send(201, "PUT", "/srv/shop/web1", {"endpoints": {}, "ttl": 2}, token=token)
+        self.send(204, "DELETE", "/tokens/shop")
+
+        def find_advice() -> dict[str, str]:
+            return {entry["type"]: entry["next_step"] for entry in self.node.get("/status?path=/srv/shop")["entries"]}
+        eventually("the status has both entries", lambda: {"service-down", "token-refused"} <= find_advice().keys())
+        self.open("#/srv/shop")
+        self.sign_in()
+        self.browser.await_text(find_advice()["token-refused"])
+        self.assertNotIn(find_advice()["service-down"], self.browser.text())
+
     def test_each_host_of_a_large_service_can_be_reached(self):
         self.node = self.start_node()
         hosts = {f"/srv/big/h{number:03}": {"name": f"h{number:03}", "endpoints": {"tcp": f"port-{number}"}}
