@@ -18,7 +18,10 @@ constexpr double meanActionPause = 1500 * millisecond;
 
 RolloutCaller callerAt(const SimulatedNode &node)
 {
-    return {.client = racerPrefix, .reason = "a reason", .now = node.clusterMicroseconds()};
+    return {.client = racerPrefix,
+            .reason = "a reason",
+            .now = node.clusterMicroseconds(),
+            .isCutOff = node.gossip().isCutOff()};
 }
 
 QByteArray describeMove(const RolloutMove &move)

@@ -3,6 +3,7 @@
 
 #include "common/api/rollouts/candidaterule.h"
 #include "common/api/rollouts/rolloutrecord.h"
+#include "common/files/formats/format.h"
 #include "rolloutnode.h"
 
 #include <QByteArrayList>
@@ -377,6 +378,21 @@ private Q_SLOTS:
             QCOMPARE(fleet.rollout().returnsNow, !hasBegun);
             QCOMPARE(fleet.turns(), hasBegun ? "returned" : "trying 4");
             QVERIFY(!fleet.advance().isBusy);
+        }
+    }
+
+    void anAbortWithoutAMajorityReleasesOnlyTheFirstHost()
+    {
+        for (const bool isCutOff : {false, true}) {
+            Fleet fleet("abcd", {.steps = "100%", .bake = "600"});
+            fleet.reachAll();
+            RolloutCaller caller = fleet.caller();
+            caller.isCutOff = isCutOff;
+            QCOMPARE(typeOf(fleet.write(abortRollout(fleet.store, shop, {}, caller))), "done");
+            const RolloutSeats seats(parseJsonOrNull(
+                fleet.store.find(shop.part(ResourceKind::Rollout))->body().toByteArray().toStdString()));
+            QCOMPARE(seats.partOf("/srv/web/a").mayReturn, isCutOff);
+            QVERIFY(!seats.partOf("/srv/web/b").mayReturn);
         }
     }
 

@@ -3,6 +3,8 @@
 
 #include "rollout/requests/rolloutrequests.h"
 
+#include "common/api/rollouts/rolloutpart.h"
+#include "rollout/records/recordmembers.h"
 #include "rollout/records/rollout.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
@@ -28,12 +30,13 @@ struct StateRequest {
     RolloutState state;
     QByteArray version; ///< Empty: any rollout.
     bool returnsNow = false;
+    bool firstReturns = false; ///< See firstReturnsMember.
 };
 
 Result<Document, Problem> withRequestedState(const ResourcePath &path, const RecordPointer &current,
                                              const StateRequest &request, const RolloutTurns &turns, qint64 now)
 {
-    const auto &[state, version, returnsNow] = request;
+    const auto &[state, version, returnsNow, firstReturns] = request;
     if (!current)
         return noRollout(path);
     std::optional<Rollout> rollout = Rollout::parse(*current);
@@ -49,6 +52,8 @@ Result<Document, Problem> withRequestedState(const ResourcePath &path, const Rec
         return rolloutHasEnded(path, rolloutStateName(rollout->state));
     rollout->cutShort(state, turns);
     rollout->returnsNow = returnsNow;
+    if (firstReturns)
+        setCompact(rollout->otherMembers, firstReturnsMember, JsonMember::Type::Boolean, "true");
     rollout->endedAt = std::max(now, rollout->startedAt);
     return rollout->print();
 }
@@ -109,7 +114,8 @@ WriteRequest promoteRollout(const Store &store, const ResourcePath &path, const 
 WriteRequest abortRollout(const Store &store, const ResourcePath &path, const QByteArray &version,
                           const RolloutCaller &caller)
 {
-    return requestState(store, path.part(ResourceKind::Rollout), caller, {RolloutState::Aborted, version});
+    return requestState(store, path.part(ResourceKind::Rollout), caller,
+                        {.state = RolloutState::Aborted, .version = version, .firstReturns = caller.isCutOff});
 }
 
 WriteRequest abortRolloutNow(const Store &store, const ResourcePath &path, const QByteArray &version,

@@ -20,6 +20,7 @@ struct RolloutCaller {
     QByteArray reason{}; ///< Checked already; empty if there is none.
     qint64 now = 0; ///< The cluster's time, in microseconds since 1970.
     Person person{};
+    bool isCutOff = false; ///< Its node sees no majority.
 };
 
 using DeriveRollout = std::function<Result<Document, Problem>(const RecordPointer &current)>;

@@ -57,7 +57,8 @@ RolloutCaller callerOf(const ApiCall &call)
     return RolloutCaller{.client = call.client(),
                          .reason = call.request.field("Nesoi-Reason").value_or(QByteArray()),
                          .now = call.node.liveness.now(),
-                         .person = personOf(call.access)};
+                         .person = personOf(call.access),
+                         .isCutOff = call.node.gossip.view()->isCutOff};
 }
 
 /// Checks what all requests have in common. parameters: those that the route takes. Others are refused, because a

@@ -122,6 +122,8 @@ RolloutSeats::RolloutSeats(const ConfigValue &rollout)
     // Compat(0.2.0): These hosts have run that release at the start.
     for (const std::string &host : record.oldClients)
         mark(host, &Place::isOldClient);
+    if (flagMember(rollout, firstReturnsMember))
+        m_firstToReturn = std::ranges::find(m_places, false, &Place::isSkipped) - m_places.begin();
     m_limit = record.maxUnavailable;
     if (!record.restartBudgets.empty())
         planBatches(record);
@@ -218,7 +220,8 @@ RolloutPart RolloutSeats::partOf(std::string_view host) const
                                  place.site};
     part.seat = seat;
     part.mayTry = !part.hasFailed() && (isRepair || (!place.isSkipped && hasTurn(place, seat)));
-    part.mayReturn = index < part.released || (m_turns.hasReturned(part.version) && !isLost);
+    part.mayReturn
+        = index < part.released || index == m_firstToReturn || (m_turns.hasReturned(part.version) && !isLost);
     return part;
 }
 

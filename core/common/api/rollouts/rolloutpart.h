@@ -19,6 +19,10 @@
 namespace nesoi
 {
 
+/// Marks a rollout that a node without a majority has aborted. No leader may be there to begin the rollback, so the
+/// first host does not wait for one. Only one host goes, because the other side may have given the change to all.
+inline constexpr char firstReturnsMember[] = "first_returns";
+
 struct RolloutRecord;
 
 /// What a rollout and its turns mean for one host (docs/reference/rollouts.md). Its size does not grow with the fleet.
@@ -94,6 +98,7 @@ private:
     std::unordered_map<std::string_view, std::size_t> m_indexOfHost;
     std::map<std::pair<std::string_view, std::string_view>, std::vector<std::size_t>> m_indexesOfServiceAndSite;
     std::map<std::string_view, Batches> m_batchesOfService;
+    std::optional<std::size_t> m_firstToReturn; ///< The index of the host that firstReturnsMember releases
     std::size_t m_spareBatches = 0; ///< They give the leader time to wait for other applications.
 };
 
