@@ -25,7 +25,7 @@ namespace nesoi
 
 [[nodiscard]] QString syntaxErrorText(ConfigFormat format, const SyntaxError &error);
 
-/// Returns the sentence for an entry in the `errors` of a problem (docs/guides/schemas.md).
+/// Returns the sentence for an entry in the `errors` of a problem (docs/reference/schemas.md).
 [[nodiscard]] QString findingText(const QJsonObject &finding);
 
 /// Returns sentences that name both readings of a warning, and say what to do. They do not name its line.

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-// Turns Consul's keys into applications whose keys below /v1/kv have the same bytes (docs/guides/consul.md).
+// Turns Consul's keys into applications whose keys below /v1/kv have the same bytes (docs/reference/consul.md).
 
 namespace nesoi::client
 {

@@ -13,7 +13,7 @@
 #include <optional>
 #include <string>
 
-// Words the results of schemas for clients (docs/guides/schemas.md).
+// Words the results of schemas for clients (docs/reference/schemas.md).
 
 namespace nesoi
 {

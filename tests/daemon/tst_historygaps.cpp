@@ -197,7 +197,7 @@ private:
 
 } // namespace
 
-/// Tests that the history is complete or says what is missing, and that new nodes copy it (docs/guides/history.md).
+/// Tests that the history is complete or says what is missing, and that new nodes copy it (docs/reference/history.md).
 class TestHistoryGaps : public QObject
 {
     Q_OBJECT

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-// Applies a schema to the document of an application (docs/guides/schemas.md), on a node and in `nesoi check`.
+// Applies a schema to the document of an application (docs/reference/schemas.md), on a node and in `nesoi check`.
 
 namespace nesoi
 {

@@ -56,7 +56,7 @@ struct SchemaReport {
     [[nodiscard]] bool isValid() const { return violations.empty() && !unfinished; }
 };
 
-/// A compiled JSON Schema of draft 7 or 2020-12. docs/guides/schemas.md describes the dialects and the limits.
+/// A compiled JSON Schema of draft 7 or 2020-12. docs/reference/schemas.md describes the dialects and the limits.
 ///
 /// It never changes, so any threads may use it at once. Copies are cheap.
 class JsonSchema

@@ -9,7 +9,7 @@
 namespace nesoi
 {
 
-// The view of Consul's API below /v1/ (docs/guides/consul.md).
+// The view of Consul's API below /v1/ (docs/reference/consul.md).
 
 std::optional<Response> getConsul(const ApiCall &call);
 std::optional<Response> refuseConsulWrite(const ApiCall &call);

@@ -31,7 +31,7 @@ struct KeyScope {
     bool isWholeName = false;
 };
 
-/// A GET of Consul's API (docs/guides/consul.md). It can be repeated after the HTTP request is gone.
+/// A GET of Consul's API (docs/reference/consul.md). It can be repeated after the HTTP request is gone.
 struct ConsulQuery {
     enum class Endpoint : quint8 {
         // From the hosts:

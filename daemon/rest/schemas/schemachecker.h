@@ -23,7 +23,7 @@ namespace nesoi
 
 class GossipService;
 
-/// Checks documents against schemas (docs/guides/schemas.md). It writes nothing.
+/// Checks documents against schemas (docs/reference/schemas.md). It writes nothing.
 ///
 /// A write is checked before it goes to the Writer. Its WriteRequest::guard checks it again only if something has
 /// changed meanwhile. So a schema and a configuration that violates it are never both accepted.

@@ -10,7 +10,7 @@
 namespace nesoi
 {
 
-/// The rules by which a JSON Schema is read (docs/guides/schemas.md).
+/// The rules by which a JSON Schema is read (docs/reference/schemas.md).
 enum class SchemaDialect : std::uint8_t {
     Draft7,
     Draft2020, ///< Also draft 2019-09.
