@@ -53,11 +53,10 @@ void SecretResolver::request()
 {
     SecretPins missing = m_pins;
     std::erase_if(missing, [this](const auto &pin) { return m_values.contains(pin.first); });
-    m_request.send(std::move(missing),
-                   [this](Result<SecretValues, SecretFailure> values) { receive(std::move(values)); });
+    m_request.send(std::move(missing), [this](Result<SecretValues, SecretFailure> values) { receive(values); });
 }
 
-void SecretResolver::receive(Result<SecretValues, SecretFailure> values)
+void SecretResolver::receive(Result<SecretValues, SecretFailure> &values)
 {
     const SharedOffer before = m_result;
     if (values) {

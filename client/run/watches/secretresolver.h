@@ -35,7 +35,7 @@ public:
 
 private:
     void request();
-    void receive(Result<SecretValues, SecretFailure> values);
+    void receive(Result<SecretValues, SecretFailure> &values);
     void processFailure(const SecretFailure &failure);
     void complete();
     void fail(const std::string &detail);
