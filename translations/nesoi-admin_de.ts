@@ -3122,9 +3122,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Das Programm hat sich nach der Änderung mit Exit-Code %1 beendet.</translation>
     </message>
     <message>
-        <source>Its health check has been failing since the change.</source>
+        <source>Its health check has failed since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
-        <translation>Der Health-Check schlägt seit der Änderung fehl.</translation>
+        <translation>Der Health-Check ist nach der Änderung fehlgeschlagen.</translation>
     </message>
     <message>
         <source>It cannot write the new file.</source>
@@ -5405,8 +5405,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Der Rollout darf %1 der Standorte auslassen, wenn sie nicht erreichbar sind.</translation>
     </message>
     <message>
-        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
-        <translation>Kann keine Instanz die Änderung testen, wird sie ungetestet gespeichert und erreicht alle zugleich.</translation>
+        <source>If no instance can try the change, it is stored untested, like a direct write.</source>
+        <translation>Kann keine Instanz die Änderung testen, wird sie ungetestet gespeichert, wie bei einer direkten Änderung.</translation>
     </message>
     <message>
         <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
@@ -7999,8 +7999,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Prüfen Sie den Datenträger und die Berechtigungen auf diesem Host, und rollen Sie die Änderung erneut aus.</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
-        <translation>Das nächste Neuladen oder der nächste Neustart verwirft die Bearbeitung. Speichern Sie sie deshalb vorher in Nesoi. Wenn das Programm seine Datei selbst umschreibt, verwenden Sie --keep-edits. Eine bearbeitete Datei, die nicht mehr zu einem Ordner gehört, bleibt bestehen, bis Sie sie löschen.</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits, or remove that file from the application if that is a folder. An edited file that has left a folder stays until you delete it.</source>
+        <translation>Das nächste Neuladen oder der nächste Neustart verwirft die Bearbeitung. Speichern Sie sie deshalb vorher in Nesoi. Wenn das Programm seine Datei selbst umschreibt, verwenden Sie --keep-edits, oder entfernen Sie diese Datei aus der Anwendung, falls diese ein Ordner ist. Eine bearbeitete Datei, die nicht mehr zu einem Ordner gehört, bleibt bestehen, bis Sie sie löschen.</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

@@ -3122,9 +3122,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Its program exited with code %1 after the change.</translation>
     </message>
     <message>
-        <source>Its health check has been failing since the change.</source>
+        <source>Its health check has failed since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
-        <translation>Its health check has been failing since the change.</translation>
+        <translation>Its health check has failed since the change.</translation>
     </message>
     <message>
         <source>It cannot write the new file.</source>
@@ -5405,8 +5405,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>The rollout may leave out %1 of the sites if they cannot be reached.</translation>
     </message>
     <message>
-        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
-        <translation>If no instance can try the change, it is stored untested, and reaches all at once.</translation>
+        <source>If no instance can try the change, it is stored untested, like a direct write.</source>
+        <translation>If no instance can try the change, it is stored untested, like a direct write.</translation>
     </message>
     <message>
         <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
@@ -7999,8 +7999,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Check the disk and the permissions on that host, and roll the change out again.</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
-        <translation>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits, or remove that file from the application if that is a folder. An edited file that has left a folder stays until you delete it.</source>
+        <translation>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits, or remove that file from the application if that is a folder. An edited file that has left a folder stays until you delete it.</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

@@ -3122,9 +3122,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Su programa ha terminado con el código de salida %1 tras el cambio.</translation>
     </message>
     <message>
-        <source>Its health check has been failing since the change.</source>
+        <source>Its health check has failed since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
-        <translation>Su comprobación de estado falla desde el cambio.</translation>
+        <translation>Su comprobación de estado ha fallado después del cambio.</translation>
     </message>
     <message>
         <source>It cannot write the new file.</source>
@@ -5405,8 +5405,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>El despliegue puede omitir %1 de los sitios si no son accesibles.</translation>
     </message>
     <message>
-        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
-        <translation>Si ninguna instancia puede probar el cambio, se guarda sin probar y llega a todas a la vez.</translation>
+        <source>If no instance can try the change, it is stored untested, like a direct write.</source>
+        <translation>Si ninguna instancia puede probar el cambio, se guarda sin probar, como una escritura directa.</translation>
     </message>
     <message>
         <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
@@ -7999,8 +7999,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Compruebe el disco y los permisos de ese host, y vuelva a desplegar el cambio.</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
-        <translation>La próxima recarga o el próximo reinicio descarta la edición, así que guárdela antes en Nesoi. Si el programa reescribe su propio archivo, use --keep-edits. Un archivo editado que ya no forma parte de una carpeta permanece hasta que lo elimine.</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits, or remove that file from the application if that is a folder. An edited file that has left a folder stays until you delete it.</source>
+        <translation>La próxima recarga o el próximo reinicio descarta la edición, así que guárdela antes en Nesoi. Si el programa reescribe su propio archivo, use --keep-edits, o quite ese archivo de la aplicación si esta es una carpeta. Un archivo editado que ya no forma parte de una carpeta permanece hasta que lo elimine.</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

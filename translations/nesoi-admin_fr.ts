@@ -3122,9 +3122,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Son programme s’est terminé avec le code de sortie %1 depuis la modification.</translation>
     </message>
     <message>
-        <source>Its health check has been failing since the change.</source>
+        <source>Its health check has failed since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
-        <translation>Son contrôle de santé échoue depuis la modification.</translation>
+        <translation>Son contrôle de santé a échoué après la modification.</translation>
     </message>
     <message>
         <source>It cannot write the new file.</source>
@@ -5405,8 +5405,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Le déploiement peut ignorer %1 des sites s’ils sont injoignables.</translation>
     </message>
     <message>
-        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
-        <translation>Si aucune instance ne peut l’essayer, la modification est enregistrée sans essai et les atteint toutes à la fois.</translation>
+        <source>If no instance can try the change, it is stored untested, like a direct write.</source>
+        <translation>Si aucune instance ne peut l’essayer, la modification est enregistrée sans essai, comme une écriture directe.</translation>
     </message>
     <message>
         <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
@@ -7999,8 +7999,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Vérifiez le disque et les autorisations sur cet hôte, puis redéployez la modification.</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
-        <translation>Le prochain rechargement ou redémarrage annule la modification. Enregistrez-la donc d’abord dans Nesoi. Si le programme réécrit son propre fichier, utilisez --keep-edits. Un fichier modifié qui ne fait plus partie d’un dossier reste en place jusqu’à ce que vous le supprimiez.</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits, or remove that file from the application if that is a folder. An edited file that has left a folder stays until you delete it.</source>
+        <translation>Le prochain rechargement ou redémarrage annule la modification. Enregistrez-la donc d’abord dans Nesoi. Si le programme réécrit son propre fichier, utilisez --keep-edits, ou retirez ce fichier de l’application si celle-ci est un dossier. Un fichier modifié qui ne fait plus partie d’un dossier reste en place jusqu’à ce que vous le supprimiez.</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

@@ -3094,9 +3094,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>変更後、プログラムが終了コード %1 で終了しました。</translation>
     </message>
     <message>
-        <source>Its health check has been failing since the change.</source>
+        <source>Its health check has failed since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
-        <translation>変更後、ヘルスチェックが失敗しています。</translation>
+        <translation>変更後、ヘルスチェックが失敗しました。</translation>
     </message>
     <message>
         <source>It cannot write the new file.</source>
@@ -5326,8 +5326,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>到達できないサイトは %1 まで除外できます。</translation>
     </message>
     <message>
-        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
-        <translation>変更を試せるインスタンスがない場合は未検証のまま保存され、すべてに同時に届きます。</translation>
+        <source>If no instance can try the change, it is stored untested, like a direct write.</source>
+        <translation>変更を試せるインスタンスがない場合は直接の書き込みと同様に、未検証のまま保存されます。</translation>
     </message>
     <message>
         <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
@@ -7897,8 +7897,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>そのホストのディスクと権限を確認して、もう一度ロールアウトしてください。</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
-        <translation>次の再読み込みまたは再起動で編集内容は破棄されるため、先に Nesoi に保存してください。プログラムが自身のファイルを書き換える場合は、--keep-edits を使用してください。フォルダーから外された編集済みのファイルは、削除するまで残ります。</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits, or remove that file from the application if that is a folder. An edited file that has left a folder stays until you delete it.</source>
+        <translation>次の再読み込みまたは再起動で編集内容は破棄されるため、先に Nesoi に保存してください。プログラムが自身のファイルを書き換える場合は、--keep-edits を使用してください。アプリケーションがフォルダーの場合は、そのファイルをアプリケーションから削除してください。フォルダーから外された編集済みのファイルは、削除するまで残ります。</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

@@ -3122,9 +3122,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dess program har avslutats med slutkod %1 efter ändringen.</translation>
     </message>
     <message>
-        <source>Its health check has been failing since the change.</source>
+        <source>Its health check has failed since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
-        <translation>Dess hälsokontroll misslyckas sedan ändringen.</translation>
+        <translation>Dess hälsokontroll har misslyckats efter ändringen.</translation>
     </message>
     <message>
         <source>It cannot write the new file.</source>
@@ -5405,8 +5405,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Utrullningen får utelämna %1 av platserna om de inte kan nås.</translation>
     </message>
     <message>
-        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
-        <translation>Om ingen instans kan prova ändringen sparas den otestad och når alla samtidigt.</translation>
+        <source>If no instance can try the change, it is stored untested, like a direct write.</source>
+        <translation>Om ingen instans kan prova ändringen sparas den otestad, som en direkt skrivning.</translation>
     </message>
     <message>
         <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
@@ -7999,8 +7999,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Kontrollera disken och behörigheterna på den värden och rulla ut ändringen igen.</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
-        <translation>Nästa omladdning eller omstart tar bort redigeringen, så spara den i Nesoi först. Om programmet skriver om sin egen fil, använd --keep-edits. En redigerad fil som inte längre ingår i en mapp ligger kvar tills du tar bort den.</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits, or remove that file from the application if that is a folder. An edited file that has left a folder stays until you delete it.</source>
+        <translation>Nästa omladdning eller omstart tar bort redigeringen, så spara den i Nesoi först. Om programmet skriver om sin egen fil, använd --keep-edits, eller ta bort filen från applikationen om den är en mapp. En redigerad fil som inte längre ingår i en mapp ligger kvar tills du tar bort den.</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

@@ -3094,9 +3094,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>更改后其程序已退出，退出码为 %1。</translation>
     </message>
     <message>
-        <source>Its health check has been failing since the change.</source>
+        <source>Its health check has failed since the change.</source>
         <extracomment>The health check of an instance.</extracomment>
-        <translation>更改后其健康检查一直失败。</translation>
+        <translation>更改后其健康检查失败。</translation>
     </message>
     <message>
         <source>It cannot write the new file.</source>
@@ -5326,8 +5326,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>灰度发布可跳过的失联站点最多为 %1。</translation>
     </message>
     <message>
-        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
-        <translation>如果没有实例可以试用，更改将未经测试直接保存，并同时到达所有实例。</translation>
+        <source>If no instance can try the change, it is stored untested, like a direct write.</source>
+        <translation>如果没有实例可以试用，更改将像直接写入一样，未经测试即被保存。</translation>
     </message>
     <message>
         <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
@@ -7897,8 +7897,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>请检查该主机上的磁盘和权限，然后重新发布此更改。</translation>
     </message>
     <message>
-        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits. An edited file that has left a folder stays until you delete it.</source>
-        <translation>下次重新加载或重启会丢弃此编辑，请先将其保存到 Nesoi。如果程序会改写自己的文件，请使用 --keep-edits。已从文件夹中移出的已编辑文件会一直保留，直到您将其删除。</translation>
+        <source>The next reload or restart discards the edit, so store it in Nesoi first. If the program rewrites its own file, use --keep-edits, or remove that file from the application if that is a folder. An edited file that has left a folder stays until you delete it.</source>
+        <translation>下次重新加载或重启会丢弃此编辑，请先将其保存到 Nesoi。如果程序会改写自己的文件，请使用 --keep-edits；如果应用是文件夹，请将该文件从应用中移除。已从文件夹中移出的已编辑文件会一直保留，直到您将其删除。</translation>
     </message>
     <message>
         <source>If the program is only slow to start, give the rollout a longer timeout (--timeout), or use nesoi run --start-timeout.</source>

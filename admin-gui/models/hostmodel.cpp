@@ -204,7 +204,7 @@ QString instanceFailureText(const RolloutHost &failure)
                               : HostModel::tr("Its program exited with code %1 after the change.").arg(code);
     case HostCause::Check:
         //: The health check of an instance.
-        return HostModel::tr("Its health check has been failing since the change.");
+        return HostModel::tr("Its health check has failed since the change.");
     case HostCause::Write:
         return withDetail(HostModel::tr("It cannot write the new file."));
     case HostCause::Template:

@@ -165,8 +165,8 @@ StatusTexts::Description StatusTexts::describeType(StatusType type, const QJsonO
     case FileEdited:
         return counted(tr("Instances whose file was edited or deleted outside of Nesoi: %1."),
                        tr("The next reload or restart discards the edit, so store it in Nesoi first. If the program "
-                          "rewrites its own file, use --keep-edits. An edited file that has left a folder stays until "
-                          "you delete it."));
+                          "rewrites its own file, use --keep-edits, or remove that file from the application if that "
+                          "is a folder. An edited file that has left a folder stays until you delete it."));
     case HealthFlapping:
         return counted(tr("Instances whose health keeps changing: %1."), seeLogs);
     case InstancesWaiting:

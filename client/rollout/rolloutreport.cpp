@@ -150,13 +150,19 @@ std::string RolloutReport::lossLine(const RolloutTurns &turns) const
         + " s.";
 }
 
-/// With waves, a step also lists the hosts that have gone.
-std::vector<std::string> RolloutReport::hostsOfStep(std::size_t step) const
+std::vector<std::string> RolloutReport::remainingHostsOfStep(std::size_t step) const
 {
     std::set<std::string> gone;
     std::ranges::transform(m_state.skipped, std::inserter(gone, gone.end()), &RolloutHost::path);
     std::vector<std::string> hosts = m_state.steps[step - 1];
     std::erase_if(hosts, [&gone](const std::string &host) { return gone.contains(host); });
+    return hosts;
+}
+
+/// With waves, a step also lists the hosts that have gone.
+std::vector<std::string> RolloutReport::hostsOfStep(std::size_t step) const
+{
+    const std::vector<std::string> hosts = remainingHostsOfStep(step);
     return hosts.empty() || m_state.waves.isEmpty() ? m_state.steps[step - 1] : hosts;
 }
 
@@ -176,8 +182,11 @@ std::string RolloutReport::stepName(std::size_t step, std::size_t turns) const
 
 std::string RolloutReport::stepLine(std::size_t step, const Recovery &recovery) const
 {
-    return "Step " + stepName(step) + ": " + namesOf(hostsOfStep(step)) + " … "
-        + (step < m_state.step ? "done." : outcomeOfLastStep(recovery));
+    const std::string line = "Step " + stepName(step) + ": " + namesOf(hostsOfStep(step)) + " … ";
+    const bool isLast = step == m_state.steps.size();
+    if (step < m_state.step || (isLast && step == m_state.step && m_state.phase == RolloutState::Promoted))
+        return line + (remainingHostsOfStep(step).empty() ? "skipped." : "done.");
+    return line + outcomeOfLastStep(recovery);
 }
 
 std::vector<std::string> RolloutReport::planLines() const
@@ -194,7 +203,7 @@ std::string RolloutReport::outcomeOfLastStep(const Recovery &recovery) const
     if (!m_state.hasEnded())
         return m_state.phase == Promoting ? "being promoted." : "running.";
     if (m_state.phase != TakenBack)
-        return m_state.phase == Promoted && m_state.step == m_state.steps.size() ? "done." : "not finished.";
+        return "not finished.";
     if (m_state.failure.cause.isOfChange())
         return m_state.failure.detail.substr(0, 1000);
     const bool isOnlyHost = m_state.steps[m_state.step - 1] == std::vector{m_state.failure.blamedPath()};

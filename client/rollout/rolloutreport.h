@@ -59,6 +59,7 @@ private:
     [[nodiscard]] std::string namesOf(const std::vector<std::string> &hosts) const;
     [[nodiscard]] std::vector<std::string> linesByCause(const std::string &title, const std::vector<RolloutHost> &hosts,
                                                         std::string (*describe)(const RolloutHost &)) const;
+    [[nodiscard]] std::vector<std::string> remainingHostsOfStep(std::size_t step) const;
     [[nodiscard]] std::vector<std::string> hostsOfStep(std::size_t step) const;
     [[nodiscard]] std::string substituteAt(std::size_t turns) const;
     [[nodiscard]] std::string outcomeOfLastStep(const Recovery &recovery) const;

@@ -44,7 +44,7 @@ void Controller::followChecks(Time now)
 /// The program will not become healthy with its present versions.
 void Controller::giveUpChecks(Time now)
 {
-    const RefusedVersion failure{HostCause::Check, "The health check has been failing since the change."};
+    const RefusedVersion failure{HostCause::Check, "The health check has failed since the change."};
     m_hasCompared |= m_doubt.has_value();
     m_doubt.reset();
     m_trial.setCandidate(nullptr, now);

@@ -46,7 +46,7 @@ constexpr const char *asUsual = "{usual}";
 /// For each InstanceAction. %1 is its application.
 constexpr std::array<const char *, instanceActionNames.size()> actionSentences{
     " Nesoi holds a change of %1 back from failing instances.",
-    " Nesoi has not given a change of %1 to failing instances, because they wait for their turn.",
+    " Nesoi has not given a change of %1 to all failing instances, because some wait for their turn.",
     " Nesoi withholds a change of %1 from failing instances, because they have refused it.",
     " Nesoi tries a change of %1 on instances that are not healthy with the earlier version.",
     " Nesoi has made instances fall back from a change of %1.",
@@ -109,8 +109,9 @@ constexpr auto statusTable = [] {
          "See nesoi instances {path}. The logs of these instances say what the template lacks."},
         {FileEdited, "A file was edited or deleted on {count} of {instances} instances.",
          "See nesoi instances {path}. The next reload or restart of the instance discards the edit, so store it in "
-         "Nesoi first. If the program rewrites its own file, give the instance the option --keep-edits. An edited "
-         "file that has left a folder stays until you delete it."},
+         "Nesoi first. If the program rewrites its own file, give the instance the option --keep-edits, or remove "
+         "that file from the application if that is a folder. An edited file that has left a folder stays until you "
+         "delete it."},
         {HealthFlapping, "{count} of {instances} instances keep failing and coming back.", unhealthyAdvice},
         {InstancesWaiting, "Instances are listed, but still wait for an application: {count}.", unhealthyAdvice},
         {ServiceGone, "The last host of the service has gone.",
@@ -269,7 +270,8 @@ constexpr auto statusTable = [] {
          "the change out again, or run nesoi acknowledge {path}."},
         {MaybeSlowStart, asUsual,
          "See nesoi rollouts {path}. If the program is only slow to start, roll the change out again with a longer "
-         "--timeout, or give nesoi run a --start-timeout. Otherwise fix the change, or run nesoi acknowledge {path}."},
+         "--timeout, or give nesoi run a --start-timeout. If other instances have failed at the same time, check what "
+         "they depend on, and try again. Otherwise fix the change, or run nesoi acknowledge {path}."},
         {Urgent, "An urgent rollout has bypassed the policy.",
          "Review it with nesoi rollout {path}, and run nesoi acknowledge {path}."},
         {Approved, asUsual,

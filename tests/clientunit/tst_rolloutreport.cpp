@@ -72,6 +72,15 @@ private Q_SLOTS:
         QVERIFY(RolloutReport(record).stepLine(2).ends_with("b: its template cannot be rendered with the change."));
     }
 
+    void aStepIsNotDoneIfAllItsHostsWereSkipped()
+    {
+        const auto firstLineWith = [](const std::string &fields) {
+            return QString::fromStdString(RolloutReport(inSecondStep("running", fields)).stepLine(1));
+        };
+        QVERIFY(firstLineWith(R"("skipped": [{"host": "/srv/shop/a", "cause": "gone"}],)").endsWith(u" skipped."));
+        QVERIFY(firstLineWith(R"("skipped": [{"host": "/srv/shop/b", "cause": "gone"}],)").endsWith(u" done."));
+    }
+
     void hostsAreReachedAtTheirTurnOrElseWithTheirStep()
     {
         using Hosts = std::set<std::string>;

@@ -108,7 +108,7 @@ QString ProposalReview::describe(const OptionRisk &risk, bool hasWaves)
     case OptionRisk::Kind::Untested:
         break;
     }
-    return tr("If no instance can try the change, it is stored untested, and reaches all at once.");
+    return tr("If no instance can try the change, it is stored untested, like a direct write.");
 }
 
 QString ProposalReview::describe(const ApiWarning &warning)

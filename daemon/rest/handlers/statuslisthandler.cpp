@@ -47,7 +47,9 @@ constexpr auto statusGapTexts = std::to_array<std::pair<const char *, const char
 /// What a client has selected. It points into the StatusBoard::State, so it is valid only under its lock.
 struct StatusSelection {
     std::vector<const StatusRow *> entries{};
-    std::vector<const StatusRow *> related{}; ///< For an application, the problems of the services of its instances.
+    /// For an application, the problems of the services of its instances. For a service, the refusals of its
+    /// applications.
+    std::vector<const StatusRow *> related{};
     std::vector<const UnhealthyInstance *> unhealthy{};
     std::vector<QByteArrayView> failing{}; ///< For `used_in`: the services whose problems are listed, in order.
     std::array<qint64, statusSeverityNames.size()> counts{};
@@ -132,14 +134,17 @@ std::vector<const UnhealthyInstance *> selectUnhealthy(const StatusBoard::State 
 std::vector<const StatusRow *> selectRelated(const StatusBoard::State &state, const Read &read)
 {
     std::vector<const StatusRow *> related;
-    if (!read.statusOf.startsWith("/app/") || !mayRead(read.access, read.statusOf))
+    const bool isService = isOfService(read.statusOf);
+    if (isService ? read.access && !read.access->rules.allowsReadingHosts(read.statusOf)
+                  : !read.statusOf.startsWith("/app/") || !mayRead(read.access, read.statusOf))
         return related;
     for (const auto &[key, row] : state.rows) {
         const auto &[type, path] = key;
         if (traitsOf(type).severity == StatusSeverity::Info || std::ssize(related) >= read.selection.limit)
             continue;
-        const bool isRelated
-            = row.related == read.statusOf || (isOfService(path) && state.uses.contains({read.statusOf, path}));
+        const bool isRelated = isService
+            ? type == StatusType::VersionRefused && state.uses.contains({path, read.statusOf})
+            : row.related == read.statusOf || (isOfService(path) && state.uses.contains({read.statusOf, path}));
         if (isRelated && (!read.access || maySeeEntry(*read.access, path, row.entry)))
             related.push_back(&row);
     }

@@ -279,6 +279,15 @@ class Blame(InstanceTest):
         self.assertEqual(self.node.get("/status?used_in=true")["used_in"], {"/app/shop": []})
         self.assertEqual(self.instances("/app/mail")["down"], [])
 
+    def test_the_status_of_a_service_names_a_version_that_its_instances_refuse(self):
+        good, bad = self.change(1), self.change(2)
+        self.serve("mail/m1", using={"/app/mail": good}, refused={"/app/mail": {"version": bad}})
+        related = self.node.get("/status?path=/srv/mail")["related"]
+        self.assertEqual([(entry["type"], entry["path"]) for entry in related], [("version-refused", "/app/mail")])
+        self.assertNotIn("related", self.node.get("/status?path=/srv/shop"))
+        self.add_token("blind", {"/srv/mail": "read"})
+        self.assertNotIn("related", self.ask("blind", 200, "GET", "/status?path=/srv/mail").json())
+
     def test_a_revoked_token_does_not_tie_its_service_to_an_application_that_it_could_not_read(self):
         self.add_token("other", {"/srv/other": "write"})
         host = {"name": "o1", "endpoints": {}, "ttl": 2, "using": {"/app/mail": self.change(1)}}

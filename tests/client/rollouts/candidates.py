@@ -182,7 +182,7 @@ class FailingCandidates(CandidateTest):
         client.await_output("is trying")
         (self.folder / "good").unlink()
         eventually("the program has the good version", lambda: self.configs("reloaded")[-1:] == [1], LIMIT)
-        client.await_output("The health check has been failing since the change.")
+        client.await_output("The health check has failed since the change.")
         (self.folder / "good").touch()
         self.await_refusal(version, "check")
         self.await_state("taken-back")

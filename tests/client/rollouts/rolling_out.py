@@ -74,7 +74,7 @@ class RollingOut(RolloutTest):
         client, _ = self.start()
         self.report("web1", refused="check")
         self.assert_ends(client, 1, DIFFERENCE,
-                         "Step 1 of 3: web1 … its health check has been failing since the change.",
+                         "Step 1 of 3: web1 … its health check has failed since the change.",
                          "Rolled back. web1 is healthy again. 11 of 12 instances never got the change.")
         self.assertEqual(json.loads(self.expect(1, "rollout", SHOP, "--json").stdout)["state"], "taken-back")
 
@@ -87,9 +87,9 @@ class RollingOut(RolloutTest):
         self.report("web2", refused="check")
         self.report("web1")
         self.assert_ends(client, 1, DIFFERENCE,
-                         "Step 1 of 1: web1, web2 … web2: its health check has been failing since the change.",
+                         "Step 1 of 1: web1, web2 … web2: its health check has failed since the change.",
                          "Rolled back. web1, web2 are healthy again.")
-        self.assertIn("web2: its health check has been failing since the change.\nRolled back.\n",
+        self.assertIn("web2: its health check has failed since the change.\nRolled back.\n",
                       self.expect(1, "rollout", SHOP).stdout)
 
     def test_a_silent_host_is_not_called_healthy(self):

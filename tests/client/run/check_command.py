@@ -71,14 +71,14 @@ class Reports(FragileTest):
         self.run_fragile(f"{FILE} {HASTY} --on-change restart")
         (self.folder / "sick").touch()
         self.roll_out(b"2", "bake=600")
-        self.assert_fails("has been failing since the change")
+        self.assert_fails("has failed since the change")
         self.await_loaded(1, 2, 1)
         self.assertEqual(self.node.get("/srv/shop"), {})
 
     def test_a_program_that_is_not_healthy_within_the_timeout_is_not_called_silent(self):
         self.run_fragile(f"{FILE} {PATIENT} --on-change restart")
         self.roll_out(b'"sick"', "bake=600&timeout=2")
-        self.assert_fails("has been failing since the change")
+        self.assert_fails("has failed since the change")
         self.await_loaded(1, "sick", 1)
 
     def test_an_instance_that_is_stopped_while_it_is_failing_has_failed(self):

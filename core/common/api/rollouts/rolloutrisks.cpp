@@ -57,7 +57,7 @@ std::string describeRisk(const OptionRisk &risk)
     case Untested:
         break;
     }
-    return "If no instance can try the change, it is stored untested, and reaches all at once.";
+    return "If no instance can try the change, it is stored untested, like a direct write.";
 }
 
 ApiWarnings warnOfPlan(const RolloutRecord &rollout)
