@@ -48,8 +48,14 @@ void Controller::giveUpChecks(Time now)
     m_hasCompared |= m_doubt.has_value();
     m_doubt.reset();
     m_trial.setCandidate(nullptr, now);
-    if (m_program == Program::Running && !fallBack(failure, now) && isLoaded() && !restoreRotations(failure, now))
+    if (m_program != Program::Running)
+        return;
+    if (fallBack(failure, now)) {
+        if (m_trial.isStarting())
+            m_trial.start().noteMiss();
+    } else if (isLoaded() && !restoreRotations(failure, now)) {
         restore(failure, now);
+    }
 }
 
 void Controller::followDoubt(Time now)
@@ -113,7 +119,8 @@ void Controller::observeScoutAdvice(std::optional<DoubtAdvice> advice, Time now)
     // The others have recovered with the earlier version, so this one need not wait for the end of its pause.
     const bool haveRecovered = m_scout->advice() == DoubtAdvice::Keep && advice == DoubtAdvice::Follow;
     m_scout->observe(advice, now);
-    if (haveRecovered && m_comparesAgainAt) {
+    // The advice may be about another application, whose stored version this instance has not tried yet.
+    if (haveRecovered && m_comparesAgainAt && scoutedLedger()->restored()) {
         const Time earliest = std::max(m_scout->switchesAt(), m_startedAt + m_trial.start().limitOfStored());
         m_comparesAgainAt = std::min(*m_comparesAgainAt, earliest);
     }
@@ -140,7 +147,11 @@ void Controller::tryTogether()
 std::optional<Controller::Time> Controller::failsAt() const
 {
     const std::optional<Time> time = m_trial.failsAt();
-    return time && m_doubt ? std::max(*time, m_doubt->switchesAt()) : time;
+    if (!time || !m_doubt)
+        return time;
+    // The comparison and the second trial stop the only instance twice. A short outage is not worth that.
+    const bool stopsService = m_options.interrupts && m_doubt->advice() == DoubtAdvice::Alone;
+    return std::max(*time + (stopsService ? m_trial.start().lastStart() : Duration()), m_doubt->switchesAt());
 }
 
 std::optional<DoubtState> Controller::doubtState() const
@@ -179,9 +190,12 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     // A scout needs health checks. And a machine that has never served has no reason to prefer the earlier version.
     const bool isScout = !m_options.hasHealthCheck || m_trial.start().lastStart() == Duration()
         || std::ranges::none_of(m_ledgers, &Ledger::leavesTrialToScout);
-    if (isExplained || fallBack(failure, now) || wasReloading || restoreRotations(failure, now)
-        || (failure.exitCode != 0 && skipQueues(isDown && isScout, now)))
+    if (isExplained || fallBack(failure, now) || wasReloading || restoreRotations(failure, now))
         return halt(mustNotRepeat ? Program::Stopping : Program::Restarting, now);
+    if (failure.exitCode != 0 && skipQueues(isDown && isScout, now)) {
+        std::ranges::for_each(m_ledgers, &Ledger::noteOutage);
+        return halt(Program::Restarting, now);
+    }
     for (Ledger &ledger : m_ledgers) {
         if (isDown && ledger.leavesTrialToScout())
             ledger.noteExit();
@@ -213,7 +227,8 @@ Controller::Exit Controller::classifyExit(const RefusedVersion &failure, Time no
     if (m_changedAt && now < *m_changedAt + reactionTime) {
         // The change may have interrupted the very first run of a job.
         const bool isLongestRun = !m_options.hasHealthCheck && m_lastRun == 0s && now > *m_changedAt + m_longestRun;
-        return mayHaveFinished(now) || isLongestRun ? Exit::Unclear : Exit::Failure;
+        const bool recyclesItself = m_lastRun > 0s && m_options.hasHealthCheck && isHealthy();
+        return mayHaveFinished(now) || isLongestRun || recyclesItself ? Exit::Unclear : Exit::Failure;
     }
     return m_lastCheck == Check::Failed ? Exit::Unclear : Exit::Success;
 }

@@ -42,6 +42,12 @@ void StartLimit::extend(bool isLikelySlow)
         m_extendedEarlierLimit = m_extendedLimit;
 }
 
+void StartLimit::noteMiss()
+{
+    if (m_extendedLimit >= firstExtendedLimit)
+        m_limitAfterMiss = slowStartLimit;
+}
+
 StartLimit::Duration StartLimit::limit(Duration firstLimit) const
 {
     // An earlier version may have stopped working, and the stored one waits meanwhile.
@@ -53,7 +59,8 @@ StartLimit::Duration StartLimit::limit(Duration firstLimit) const
 StartLimit::Duration StartLimit::limitOfStored(Duration firstLimit) const
 {
     // The first start may follow a reboot or a deploy, so a remembered time can only extend its limit.
-    return usesOption() ? knownLimit() : std::max({knownLimit(), m_ttl, m_hasMeasured ? Duration() : firstLimit});
+    const Duration known = std::max(knownLimit(), m_limitAfterMiss);
+    return usesOption() ? known : std::max({known, m_ttl, m_hasMeasured ? Duration() : firstLimit});
 }
 
 StartLimit::Duration StartLimit::knownLimit() const

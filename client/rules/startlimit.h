@@ -35,7 +35,9 @@ public:
     /// Two versions have missed the limit, so it may be too short. isLikelySlow: nothing else explains that, so the
     /// limit grows by minutes.
     void extend(bool isLikelySlow);
-    void endExtension() { m_extendedLimit = m_extendedEarlierLimit = {}; }
+    /// Yet another version has missed the limit. Frequent writes may keep its comparison from ever ending.
+    void noteMiss();
+    void endExtension() { m_extendedLimit = m_extendedEarlierLimit = m_limitAfterMiss = {}; }
     /// isEarlier: the program runs a version that has worked before, in place of a later one.
     void setEarlier(bool isEarlier) { m_isEarlier = isEarlier; }
 
@@ -61,6 +63,7 @@ private:
     Duration m_lastStart{};
     Duration m_extendedLimit{};
     Duration m_extendedEarlierLimit{};
+    Duration m_limitAfterMiss{}; ///< For the stored version, after noteMiss()
     bool m_hasMeasured = false; ///< In this run
     bool m_isEarlier = false;
 };

@@ -112,6 +112,12 @@ CountingServices::Rank CountingServices::rankOf(const ResourcePath &service) con
     return m_findPolicy && m_findPolicy(service) ? Rank::Covered : Rank::Other;
 }
 
+bool mayCountForReverts(const Store &store, const ResourcePath &application, const ResourcePath &host)
+{
+    const PolicyPointer policy = store.policyOf(application);
+    return !policy || policy->services.isEmpty() || isNamedService(policy->services, host.collection());
+}
+
 ApiWarnings warnOfCountingServices(const Store &store, const Document &policy)
 {
     const std::optional<Policy> parsed = Policy::parse(policy.text);

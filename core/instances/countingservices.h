@@ -43,6 +43,9 @@ private:
     Rank m_rank = Rank::Other;
 };
 
+/// Returns false if the application's policy names services, but not that of this host. It reads no other host.
+[[nodiscard]] bool mayCountForReverts(const Store &store, const ResourcePath &application, const ResourcePath &host);
+
 /// Returns the warnings for a policy that is about to be stored, if its `services` match no instance, or if it covers
 /// services and so changes which of them count.
 [[nodiscard]] ApiWarnings warnOfCountingServices(const Store &store, const Document &policy);

@@ -51,7 +51,9 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
     const ResourcePath path = application.path();
     RefusalTally tally{.hosts = std::ssize(store.recordsMentioning(path, ResourceKind::Host))};
     for (const Instance &instance : instancesOf(store, isAlive, path, {.filter = mayHaveRefusals})) {
-        tally.isOpen = tally.isOpen || instance.versions.refused >= application.time.toMicroseconds();
+        tally.isOpen = tally.isOpen
+            || (instance.versions.refused >= application.time.toMicroseconds()
+                && mayCountForReverts(store, path, instance.path));
         if (instance.runs() && instance.versions.blames(application))
             ++tally.refused;
     }

@@ -138,8 +138,9 @@ void VersionTurns::countProgress(const QueueMember &member, const ReportedVersio
     if (isAlive ? isTrying : member.hasTurn() && (isTrying || refuses || member.seenAt != m_now))
         m_first.isRunning = m_second.isRunning = true;
 
-    const bool isWell
-        = isAlive || instance.state == InstanceState::Stopped || instance.state == InstanceState::Starting;
+    // A new machine does not know how long a start takes, and is unhealthy until its first one has ended.
+    const bool isWell = isAlive || instance.state == InstanceState::Stopped || instance.state == InstanceState::Starting
+        || (instance.state == InstanceState::Unhealthy && member.servedAt == 0);
     m_isDoubted |= refuses || (versions.used == m_application->time.toMicroseconds() && !isWell && !member.hasTurn());
 
     // A refusal counts once the earlier version has worked. A version can also take its instance down with it.
@@ -148,8 +149,10 @@ void VersionTurns::countProgress(const QueueMember &member, const ReportedVersio
             && member.isDownTooLong(m_now));
     const bool blames = versions.blames(*m_application) && instance.state != InstanceState::Stopped
         && !member.lacksSecret && member.doubt != DoubtState::Comparing;
-    if (blames || (turn == Trying && isLost) || (turn == Passed && instance.state == InstanceState::Crashed))
+    if (blames || (turn == Trying && isLost) || (turn == Passed && instance.state == InstanceState::Crashed)) {
         ++m_refusals;
+        m_refusedAt = std::max(m_refusedAt, blames ? m_now : instance.since);
+    }
 }
 
 void VersionTurns::conclude()
@@ -158,7 +161,10 @@ void VersionTurns::conclude()
     for (const QueueMember *member : std::exchange(m_doubters, {}))
         m_doubts.at(member->siteAmong(m_sites)).nominate(member->instance, *member->doubt);
 
-    const bool isOnlyMasterLeft = m_order == TurnOrder::LongestWait && m_hasNextCanary && !m_hasReplica;
+    // A master that has come after the loss of an instance has replaced that one, and is no reason for more caution.
+    const auto wasThere = [this](const Candidate &one) { return one.member->instance.since <= m_refusedAt; };
+    const bool isOnlyMasterLeft = m_order == TurnOrder::LongestWait && m_hasNextCanary && !m_hasReplica
+        && std::ranges::any_of(m_candidates, wasThere);
     // A new process does not know that the last one has passed, as with a worker that recycles itself.
     m_first.hasPassed |= (m_hadPassed && !m_isDoubted) || revertTimeIn(m_application->fields());
     m_first.isHeld = !m_first.hasPassed && (m_first.isHeld || m_refusals >= (isOnlyMasterLeft ? 1 : refusalsForHold));

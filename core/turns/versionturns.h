@@ -92,6 +92,7 @@ private:
     Trials m_second;
     size_t m_serving = 0;
     size_t m_refusals = 0;
+    qint64 m_refusedAt = 0; ///< When the last of them was lost, or now if one has reported its refusal
     bool m_isDoubted = false; ///< An instance has refused the version, or fails with it.
     bool m_hasNextCanary = false; ///< An instance that can write its file waits for its first trial.
     bool m_isUndo = false; ///< An instance has served with this content before.

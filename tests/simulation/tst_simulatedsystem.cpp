@@ -148,6 +148,10 @@ private Q_SLOTS:
         QTest::newRow("a liveness probe stops an old version after a move") << 116010995;
         QTest::newRow("a new machine crashes until an undo") << 116021454;
         QTest::newRow("a liveness probe ends each comparison") << 116032002;
+        QTest::newRow("the only instance would fall back to an address that has closed") << 116101943;
+        QTest::newRow("the others recover with the stored version of another application") << 117821395;
+        QTest::newRow("a short outage hits the only instance, which starts slowly") << 117821405;
+        QTest::newRow("a refused version must return to a full disk after an exit") << 117822179;
     }
 
     void rareEpisodesDoNoHarm()
@@ -168,6 +172,16 @@ private Q_SLOTS:
         QTest::newRow("a new master and new replicas have missed a rollout with waves") << 117702343;
         QTest::newRow("a failing instance is the first to get an undo") << 117604589;
         QTest::newRow("writes interrupt the first run of a job") << 117800473;
+        QTest::newRow("frequent writes hide that the start has grown") << 117000561;
+        QTest::newRow("a worker recycles itself early in its second trial") << 117402152;
+        QTest::newRow("a start version can be written only later") << 117704079;
+        QTest::newRow("a test service refuses a version while production crashes") << 117704256;
+        QTest::newRow("the only master is replaced during its trial") << 117802611;
+        QTest::newRow("a short outage follows a start that has grown") << 117810937;
+        QTest::newRow("a rollback waits for the host whose loss has caused it") << 117811143;
+        QTest::newRow("programs exit in an outage, and start with a waiting write") << 117811587;
+        QTest::newRow("a new machine starts slowly after the canary has passed") << 117811636;
+        QTest::newRow("a test service refuses a write while production is stopped") << 126090618;
     }
 
     void rareEpisodesDoNoHarmWithAllProtections()

@@ -47,6 +47,7 @@ Ledger::Ledger(Options options, Memory memory)
     , m_healthyBefore(memory.healthyVersion)
     , m_stoppedVersion(memory.stoppedVersion)
     , m_retriedVersion(memory.retriedVersion)
+    , m_restoredBefore(memory.restoredVersion)
     , m_habits(memory.habits)
 {
     if (const std::optional<RefusedVersion> &refusal = memory.candidateRefusal)
@@ -361,7 +362,8 @@ bool Ledger::wantsEarlierContent() const
 {
     const Entry *entry = wantedEntry();
     const std::vector<SharedOffer> kept = memory().versions;
-    return entry->state() == Restored || (!kept.empty() && entry->offer == kept.front())
+    const bool wasRestored = !m_restoredBefore.empty() && entry->offer->version() == m_restoredBefore;
+    return entry->state() == Restored || wasRestored || (!kept.empty() && entry->offer == kept.front())
         || (m_written && entry->offer->version() < m_writtenOffer->version());
 }
 

@@ -66,6 +66,7 @@ public:
         std::optional<std::chrono::seconds> comparison{};
         std::string stoppedVersion{}; ///< See noteStop().
         std::string retriedVersion{}; ///< See retryRefused().
+        std::string restoredVersion{}; ///< The file has had it before, and is to get it back.
         Habits habits{};
 
         /// Forgets the refusal, but only once for each version.
@@ -139,6 +140,8 @@ public:
     [[nodiscard]] bool noteStop();
     /// The program has failed with its version, so its next start may try a withheld one.
     void noteExit() { m_stoppedVersion = usedVersion(); }
+    /// The program has exited, and no version is to blame. The cause may also hit the one that it gets next.
+    void noteOutage() { m_isFailing = true; }
     /// Returns whether noteStop(), noteExit() or skipQueue() has noted the version that the program has.
     [[nodiscard]] bool wasStoppedFailing() const
     {
@@ -308,6 +311,7 @@ private:
     std::string m_healthyBefore; ///< Its Memory::healthyVersion
     std::string m_stoppedVersion;
     std::string m_retriedVersion;
+    std::string m_restoredBefore; ///< Memory::restoredVersion of the last run
     Habits m_habits;
 
     // What the nodes have said
@@ -325,6 +329,7 @@ private:
     // What the files and the program have
     SharedOffer m_original;
     SharedOffer m_unwritable;
+    SharedOffer m_unwritableEarlier; ///< A version before the stored one whose write has failed
     std::string m_writeFailure; ///< The detail of the last writeFailed()
     const Entry *m_written = nullptr;
     SharedOffer m_writtenOffer; ///< Its entry may have got a new name since.
@@ -336,7 +341,8 @@ private:
     Time m_contentSince; ///< When the running program has got the content of m_loaded
     bool m_hasStartedWithIt = false;
     std::optional<Time> m_startingSince; ///< Until the first health check passes
-    bool m_isFailing = false; ///< The program has been healthy since its start, but not at the last check.
+    /// The program has been healthy since its start, but not at the last check. noteOutage() also sets it.
+    bool m_isFailing = false;
     const Entry *m_replacedCandidate = nullptr; ///< A program does not say when it has stopped using it.
     Time m_replacedAt;
 };

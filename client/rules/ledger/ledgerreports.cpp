@@ -67,6 +67,7 @@ Ledger::Memory Ledger::memory() const
     Memory memory = m_memory.value_or(Memory());
     memory.stoppedVersion = m_stoppedVersion;
     memory.retriedVersion = m_retriedVersion;
+    memory.restoredVersion = m_writtenOffer && m_writtenOffer->version() >= m_restoredBefore ? "" : m_restoredBefore;
     memory.habits = m_habits;
     if (storedVersion() < m_healthyBefore) // No node has sent that version in this run.
         memory.healthyVersion = m_healthyBefore;
@@ -78,6 +79,8 @@ Ledger::Memory Ledger::memory() const
         const bool isKept = isGood || (entry.state() == Restored && (&entry == m_loaded || followsHealthy));
         if (entry.isRegular() && isKept && (entry.state() == Proven || !entry.offer->version().empty()))
             memory.versions.push_back(entry.offer);
+        if (entry.state() == Restored && &entry != m_written)
+            memory.restoredVersion = entry.offer->version();
         if (entry.state() != Proven && entry.state() != Replaced
             && (needsSecondFailure(entry) || (entry.evidence.secondTrials() > 0 && !isReported(entry))))
             memory.healthyVersion = std::max(memory.healthyVersion, entry.offer->version());

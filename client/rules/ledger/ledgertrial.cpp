@@ -44,6 +44,8 @@ void Ledger::writeFailed(std::string detail)
         loseTurnUnwritten();
     else if (entry->offer == m_stored)
         m_unwritable = m_stored;
+    else
+        m_unwritableEarlier = entry->offer;
     settle();
 }
 

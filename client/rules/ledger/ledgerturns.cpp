@@ -189,9 +189,14 @@ void Ledger::settleTurn()
     const bool isQueued = m_turn.reason() == TurnReason::Retrial && m_turn.state() != LateState::Trying;
     const bool isOpen = stored->state() == Unverified || isUsable(stored->state());
     // The program has started with its last files, because this version could not be written.
-    const bool hasMissedStart = m_turn.reason() == TurnReason::Budget && stored->isRegular() && stored->state() == Ready
-        && m_unwritable == m_stored && m_loaded && m_loaded != stored && m_loaded->isRegular()
-        && isEstablished(m_loaded->state());
+    const bool runsLastFiles = m_turn.reason() == TurnReason::Budget && m_loaded && m_loaded != stored
+        && m_loaded->isRegular() && isEstablished(m_loaded->state());
+    const bool hasMissedStart
+        = runsLastFiles && stored->isRegular() && stored->state() == Ready && m_unwritable == m_stored;
+    // An earlier version for that start would restart the program without a turn once it can be written.
+    if (const Entry *earlier = goodEntry();
+        runsLastFiles && stored->isLate() && earlier->state() == Ready && earlier->offer == m_unwritableEarlier)
+        apply(*earlier, IsReplaced);
     if (stored->state() == Refused && needsSecondTrial(*stored) && !isQueued)
         m_turn = TurnRule(TurnReason::Retrial, secondTrialTime());
     else if (hasMissedStart || (stored->turn() == Turn::Running && isOpen && candidateEntry() != stored))

@@ -114,6 +114,7 @@ Ledger::Memory LocalCopy::readMemory()
         m_memory.comparison = secondsIn(*waited);
     m_memory.stoppedVersion = stored.at("stopped").text;
     m_memory.retriedVersion = stored.at("retried").text;
+    m_memory.restoredVersion = stored.at("restored").text;
     m_memory.habits = {{secondsIn(stored.at("start_seconds")), secondsIn(stored.at("extended_start_seconds"))},
                        secondsIn(stored.at("run_seconds"))};
     return m_memory;
@@ -186,6 +187,8 @@ bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
         members["stopped"] = jsonString(memory.stoppedVersion);
     if (!memory.retriedVersion.empty())
         members["retried"] = jsonString(memory.retriedVersion);
+    if (!memory.restoredVersion.empty())
+        members["restored"] = jsonString(memory.restoredVersion);
     if (const auto seconds = memory.habits.starts.lastStart.count(); seconds > 0)
         members["start_seconds"] = jsonNumber(seconds);
     if (const auto seconds = memory.habits.starts.extendedLimit.count(); seconds > 0)

@@ -64,7 +64,7 @@ RevertWatch::RevertWatch(const Store &store, IsHostAlive isAlive, CheckCandidate
 void RevertWatch::noticeHost(const Record &host)
 {
     for (const auto &[application, versions] : ReportedVersions::parse(host)) {
-        if (versions.refused != 0 && findCovered(application))
+        if (versions.refused != 0 && findCovered(application) && mayCountForReverts(m_store, application, host.path()))
             m_watches.try_emplace(application);
     }
 }

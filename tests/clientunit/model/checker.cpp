@@ -77,6 +77,8 @@ void Checker::loaded(const SharedOffer &offer, bool isStart)
         m_failedTexts.insert(textOf(offer));
         m_excusableTexts.insert(textOf(offer));
     }
+    if (m_hasExited) // A write that skips its queue after an exit may meet the same outage.
+        m_excusableTexts.insert(textOf(offer));
     if (!offer->isCandidate() && textOf(offer) == m_proven)
         m_undo = std::max(m_undo, offer->version());
 }
@@ -86,6 +88,7 @@ void Checker::checked(bool isHealthy)
     followProbation();
     m_isHealthy = isHealthy;
     m_isFailing = !isHealthy;
+    m_hasExited = false;
     if (!isHealthy)
         return failed(HostCause::Check);
     m_isStarting = false;
@@ -101,6 +104,7 @@ void Checker::checked(bool isHealthy)
 void Checker::failed(HostCause::Kind cause)
 {
     followProbation();
+    m_hasExited |= cause == HostCause::Exit && m_world.options.ttl;
     m_failedTexts.insert({textOf(m_application.given), textOf(m_application.file)});
     const bool startsWithEachVersion = m_world.restartsOnChange && m_application.given == m_application.file;
     if (m_isStarting && cause == HostCause::Check && !startsWithEachVersion) // The program may only be slow.

@@ -85,6 +85,7 @@ private:
     std::optional<Time> m_loadedAt;
     bool m_isHealthy = false; ///< With the loaded version
     bool m_isStarting = false; ///< No health check has passed since the last start.
+    bool m_hasExited = false; ///< Since the last health check
     bool m_isFailing = false; ///< The last health check has failed, maybe with an earlier version.
 };
 

@@ -42,7 +42,8 @@ public:
     [[nodiscard]] VirtualTime nextStep() const
     {
         const VirtualTime end = (m_world.now() / longStep + 1) * longStep;
-        const bool isIdle = m_world.isQuietUntil(end) && !m_registry.hasRollout() && m_platform.isIdleUntil(end);
+        const bool isIdle
+            = m_world.isQuietUntil(end) && m_platform.isIdleUntil(end) && !m_registry.hasUnsettledRollout();
         return isIdle ? end - m_world.now() : shortStep;
     }
 

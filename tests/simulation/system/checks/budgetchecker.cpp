@@ -102,7 +102,9 @@ void BudgetChecker::interrupts(const Machine &machine, const Machine::Configs &n
     const bool isEmergency = std::ranges::any_of(Script::applications, [&](Script::Application application) {
         return next[application] != machine.configs[application] && m_emergencies.contains(next[application]);
     });
-    if (m_failedAt.contains(machine.number) && m_world.now() < m_failedAt.at(machine.number) + reportTime)
+    const VirtualTime checkInterval = m_world.script.ttl / 3;
+    if (const auto failed = m_failedAt.find(machine.number);
+        failed != m_failedAt.end() && m_world.now() < failed->second + checkInterval + reportTime)
         return count(Check::Gate, "excused: the nodes cannot know yet that it has recovered");
     if (!wasServing || isEmergency || m_world.now() < m_partitionEnd || m_world.script.isJob())
         return;

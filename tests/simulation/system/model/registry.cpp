@@ -6,6 +6,7 @@
 #include "common/api/rollouts/rolloutstate.h"
 #include "common/files/formats/format.h"
 #include "resource/canonicaljson.h"
+#include "rollout/records/rollout.h"
 #include "store/recordfields.h"
 #include "system/model/testservice.h"
 
@@ -183,6 +184,19 @@ void Registry::note(const RegistryNode &node, const RecordPointer &record)
     const size_t reverted = SystemWorld::configIn(replacedBy(*record)->body());
     m_world.trace.add(TraceLog::noNode, [=] { return "the leader reverts " + QByteArray::number(reverted); });
     m_world.notify(&SystemObserver::reverted, reverted);
+}
+
+bool Registry::hasUnsettledRollout() const
+{
+    return hasRollout() || std::ranges::any_of(m_nodes, [](const RegistryNode &node) {
+               const Store &store = node.store();
+               return std::ranges::any_of(
+                   store.liveRecords(ResourceKind::Rollout), [&store](const RecordPointer &rollout) {
+                       const ResourcePath path = rollout->path();
+                       return !isRolloutSettled(*rollout, store.find(path.subject()),
+                                                turnsIn(store.find(path.part(ResourceKind::Turns))));
+                   });
+           });
 }
 
 void Registry::noteRollout(const Record &rollout)

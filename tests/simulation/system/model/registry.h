@@ -85,6 +85,8 @@ public:
     [[nodiscard]] bool hasMajority(const RegistryNode &node) const;
     /// Returns whether a rollout is in flight.
     [[nodiscard]] bool hasRollout() const { return !m_rollouts.empty(); }
+    /// Returns whether a rollout or its rollback needs the leader, and therefore the clocks of the nodes.
+    [[nodiscard]] bool hasUnsettledRollout() const;
     /// Returns the configurations that were stored last.
     [[nodiscard]] const Machine::Configs &storedConfigs() const { return m_storedConfigs; }
     [[nodiscard]] bool wasStored(size_t config) const;
