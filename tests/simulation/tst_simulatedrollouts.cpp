@@ -49,6 +49,13 @@ private Q_SLOTS:
         QVERIFY(faults || (verdict.promoted > 0 && verdict.takenBack > 0));
     }
 
+    void aCandidateDoesNotOutliveItsRolloutIfTheBaseIsLost()
+    {
+        const Verdict verdict
+            = run({.seed = 127240090, .nodes = 3, .minutes = 1, .faults = *faultsFromText("all"), .hasRollouts = true});
+        QVERIFY2(!verdict.violation, verdict.violation.value_or(QByteArray()));
+    }
+
     void aRolloutSurvivesItsLeader_data()
     {
         QTest::addColumn<bool>("isGood");

@@ -355,7 +355,9 @@ const Ledger::Entry *Ledger::wantedEntry() const
     const bool replacesBase = m_turn.reason() == TurnReason::Budget && !m_base.empty() && m_base < m_stored->version();
     const bool isPending = stored && stored->state() == Unverified
         && (stored->isRegular() || replacesBase || m_writtenOffer->version() < m_stored->version());
-    return isPending || m_base > m_stored->version() ? m_written : goodEntry();
+    // A base may have been lost with a disk. Its own candidate must not wait for it after the end of the rollout.
+    const bool awaitsBase = m_base > m_stored->version() && (m_offered || m_writtenOffer->version() < m_base);
+    return isPending || awaitsBase ? m_written : goodEntry();
 }
 
 bool Ledger::wantsEarlierContent() const
