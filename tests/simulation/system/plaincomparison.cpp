@@ -56,6 +56,9 @@ const char *excuseForCost(const SystemScenario &scenario, size_t number, const P
         allowed += startsForTurns(script, episode);
     if (cost.extraStarts <= allowed)
         return "a repair has taken its turns";
+    const bool isProbeTight = script.probeTime > 0 && script.probeTime < 2 * episode.startTime;
+    if (isProbeTight && cost.extraStarts <= allowed + 1)
+        return "a liveness probe leaves no time for a second start";
     if (episode.beginsWithFlaw)
         return "a flawed version of an earlier episode is still stored";
     if (scenario.setup != Setup::All)
