@@ -135,13 +135,14 @@ void GossipNode::Private::measureClock(KnownMember &member, const MessageHeader 
     member.clock.add(static_cast<qint64>(ack.echoUs), answeredAt - static_cast<qint64>(ack.delayUs), answeredAt,
                      now * 1000);
     const qint64 leapUs = before ? member.clock.offsetUs().value_or(*before) - *before : 0;
-    const auto last = std::exchange(member.measured, KnownMember::Measurement{now, ack.heartbeat});
+    const auto last = std::exchange(member.measured, KnownMember::Measurement{now, ack.heartbeat, ack.startedAtMs});
     wantsClocks = wantsClocks || std::abs(leapUs) > timeJumpUs;
     const auto hasRunLongerBy = [&](qint64 timeUs) {
         const qint64 rounds = (now - last->at + timeUs / 1000) / settings.intervalMs;
         return ack.heartbeat > last->heartbeat && std::cmp_greater(ack.heartbeat - last->heartbeat - 1, rounds);
     };
-    if (!last || !hasRunLongerBy(timeJumpUs / 2))
+    // Two nodes with copies of one data file have one id, but their own clocks and heartbeats.
+    if (!last || last->startedAtMs != ack.startedAtMs || !hasRunLongerBy(timeJumpUs / 2))
         return;
     member.outranAt = now;
     const qint64 errorUs = errorBeforeUs + member.clock.maxErrorUs(); // Congestion alone can look like a pause.

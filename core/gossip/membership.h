@@ -41,6 +41,7 @@ struct KnownMember {
     struct Measurement {
         MonotonicMs at = 0;
         quint64 heartbeat = 0;
+        quint64 startedAtMs = 0; ///< Of the process that has responded
     };
     std::optional<Measurement> measured{};
     /// When a measurement last showed that it had made more rounds than this node had time for.

@@ -49,10 +49,17 @@ private Q_SLOTS:
         QVERIFY(faults || (verdict.promoted > 0 && verdict.takenBack > 0));
     }
 
-    void aCandidateDoesNotOutliveItsRolloutIfTheBaseIsLost()
+    void rareFaultsDoNoHarm_data()
     {
+        QTest::addColumn<quint64>("seed");
+        QTest::newRow("the base of a rollout is lost with a disk") << quint64(127240090);
+        QTest::newRow("a copy of a node with a wrong clock looks like a pause") << quint64(127240318);
+    }
+    void rareFaultsDoNoHarm()
+    {
+        QFETCH(const quint64, seed);
         const Verdict verdict
-            = run({.seed = 127240090, .nodes = 3, .minutes = 1, .faults = *faultsFromText("all"), .hasRollouts = true});
+            = run({.seed = seed, .nodes = 3, .minutes = 1, .faults = *faultsFromText("all"), .hasRollouts = true});
         QVERIFY2(!verdict.violation, verdict.violation.value_or(QByteArray()));
     }
 
