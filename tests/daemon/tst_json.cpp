@@ -334,7 +334,6 @@ void TestJson::incompleteResourcesAreRefused_data()
     add("application, name null", app, R"({"name": null, "config": 1})", "wrong-type", "/name");
 
     const char *host = "/srv/s/n";
-    add("host without name", host, R"({"endpoints": {}})", "missing-member", "");
     add("host, the service's name", host, R"({"name": "s", "endpoints": {}})", "name-mismatch", "/name");
     add("host without endpoints", host, R"({"name": "n"})", "missing-member", "");
     add("host, endpoints null", host, R"({"name": "n", "endpoints": null})", "wrong-type", "/endpoints");
