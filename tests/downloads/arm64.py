@@ -11,13 +11,13 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from manual import quick_start, start_pages
 from support.namespaces import network
 from support.patience import eventually
 from support.processes import ClientTest
 from support.receiver import Receiver
 from support.recipes import ROOT, RecipeTest
 from support.rollouts import ask
+from support.walkthroughs import WalkthroughTest
 
 from .containers import Container, Image, output
 from .files import NATIVE, NODE, ImageChecks, download
@@ -48,12 +48,15 @@ def setUpModule():
         setattr(Emulated, name, script)
 
 
-class QuickStartOnArm(Emulated, quick_start.QuickStart):
-    """It has a web-hook and a rollout."""
+class ManualOnArm(Emulated, WalkthroughTest):
+    def test_a_web_hook_and_a_rollback(self):
+        self.follow_quick_start()
 
+    def test_three_nodes_outlive_their_leader(self):
+        self.follow_three_nodes()
 
-class TutorialsOnArm(Emulated, start_pages.Tutorials):
-    """They have three nodes whose leader dies, and rollouts with health checks."""
+    def test_rollouts_with_health_checks(self):
+        self.follow_first_safe_change()
 
 
 class ProgramsOnArm(Emulated, RecipeTest):

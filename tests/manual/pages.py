@@ -10,7 +10,6 @@ from pathlib import Path
 from support.markdown import parse_anchors, parse_links, read_prose
 
 ROOT = Path(__file__).resolve().parents[2]
-README = ROOT / "README.md"
 INDEX = ROOT / "docs/README.md"
 UNLISTED = (INDEX, ROOT / "docs/operating/old-releases.md")  # The page on upgrades leads to the second one.
 PAGES = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("bench/*.md"), ROOT / "tests/README.md"])

@@ -8,25 +8,19 @@ import re
 from support.needs import needs
 from support.patience import eventually
 from support.processes import free_port
-from support.recipes import LOOPBACK, ROOT, adapt, listens
-from support.walkthroughs import WalkthroughTest, free_ports
-
-
-def read_page(name: str) -> str:
-    return (ROOT / "docs/start" / name).read_text("utf-8")
+from support.recipes import LOOPBACK, adapt, listens
+from support.walkthroughs import WalkthroughTest, read_start_page
 
 
 @needs("curl")
 class Tutorials(WalkthroughTest):
     @needs("jq")
     def test_three_nodes_outlive_their_leader(self):
-        self.follow(read_page("three-nodes.md"), free_ports(6561, 6562, 6563, 4323))
+        self.follow_three_nodes()
 
     @needs("long")
     def test_a_first_safe_change(self):
-        servers = free_ports(8081, 8082, 8083)
-        self.enter(f"ports=(0 {' '.join(map(str, servers.values()))})")
-        self.follow(read_page("safe-change.md"), free_ports(6560) | servers | {"808$n": "${ports[n]}"})
+        self.follow_first_safe_change()
 
 
 @needs("curl", "dig")
@@ -36,7 +30,7 @@ class CheatSheet(WalkthroughTest):
     def test_each_command_succeeds(self):
         dns_port, receiver_port = free_port(), free_port()
         address = self.prepare(dns_port, receiver_port)
-        page = adapt(read_page("cheat-sheet.md"), "The cheat sheet", {
+        page = adapt(read_start_page("cheat-sheet.md"), "The cheat sheet", {
             "127.0.0.1:6553": address, "10.0.0.1:6553": address, "10.0.0.2:6553": address, "8553": dns_port,
             "4322": receiver_port, "/var/backups/nesoi": "backups", "--bake 1m": "--bake 0"})
         rows = re.findall(r"^\| (?!To \|).*", page, re.MULTILINE)

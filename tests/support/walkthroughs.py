@@ -33,6 +33,10 @@ def free_ports(*ports: int) -> dict[str, int]:
     return dict(zip(map(str, sorted(ports)), sorted(free_port() for _ in ports), strict=True))
 
 
+def read_start_page(name: str) -> str:
+    return (ROOT / "docs/start" / name).read_text("utf-8")
+
+
 def parse_steps(text: str) -> list[tuple[str, str]]:
     """Returns each command in the blocks of code of a page, and the output that the page shows for it."""
     steps = []
@@ -109,6 +113,21 @@ class WalkthroughTest(ClientTest):
         """Runs all blocks of code in a text. replace: the test's ports, in place of those of the page."""
         for command, shown in parse_steps(adapt(text, "The page", replace)):
             self.enter(command, shown, fails=bool(FAILS.search(shown)))
+
+    def follow_quick_start(self) -> None:
+        """A node on a free port takes the place of scripts/run."""
+        node = self.start_node()
+        self.enter(f"export NESOI_NODE={node.url}")
+        section = (ROOT / "README.md").read_text("utf-8").partition("\n## Quick start\n")[2].partition("\n## ")[0]
+        self.follow(section, {"6553": node.port, "4322": free_port()})
+
+    def follow_three_nodes(self) -> None:
+        self.follow(read_start_page("three-nodes.md"), free_ports(6561, 6562, 6563, 4323))
+
+    def follow_first_safe_change(self) -> None:
+        servers = free_ports(8081, 8082, 8083)
+        self.enter(f"ports=(0 {' '.join(map(str, servers.values()))})")
+        self.follow(read_start_page("safe-change.md"), free_ports(6560) | servers | {"808$n": "${ports[n]}"})
 
     def enter(self, command: str, shown: str = "…", fails: bool = False) -> str:
         """Runs a command, waits until the terminal shows this text, and returns what it shows."""
