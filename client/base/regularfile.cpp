@@ -12,13 +12,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
+#include <chrono>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
-#include <ctime>
 #include <sstream>
+#include <thread>
 
 namespace nesoi::client
 {
@@ -63,33 +63,6 @@ TemporaryFile createReplacement(int folder, const std::filesystem::path &path)
     return {name, openat(folder, name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)};
 }
 
-/// Returns the time of the last change in seconds, or 0 if there is no file.
-std::time_t secondOfChange(int folder, const std::filesystem::path &path)
-{
-    FileStatus status{};
-    return fstatat(folder, path.c_str(), &status, AT_SYMLINK_NOFOLLOW) == 0 ? status.st_mtime : 0;
-}
-
-/// Some programs compare only whole seconds, as Python does for its bytecode. They would miss a quick rollback.
-void dateAfter(std::time_t earlier, int file)
-{
-    constexpr std::time_t maxLead = 10; // Frequent writes must not move the file far into the future.
-    FileStatus status{};
-    if (fstat(file, &status) != 0 || earlier < status.st_mtime || earlier >= status.st_mtime + maxLead)
-        return;
-    const std::array<timespec, 2> times{{{0, UTIME_OMIT}, {earlier + 1, status.st_mtim.tv_nsec}}};
-    futimens(file, times.data());
-}
-
-/// Writes the whole content of a file. earlier: secondOfChange() of the content that it replaces.
-bool writeContent(int file, std::string_view bytes, std::time_t earlier)
-{
-    if (!writeToDescriptor(file, bytes) || ftruncate(file, std::ssize(bytes)) != 0)
-        return false;
-    dateAfter(earlier, file);
-    return fsync(file) == 0;
-}
-
 /// Returns errno, or 0.
 int replaceInOneStep(int folder, const std::filesystem::path &path, std::string_view bytes, Ownership ownership,
                      const std::optional<FilePermissions> &permissions)
@@ -100,7 +73,7 @@ int replaceInOneStep(int folder, const std::filesystem::path &path, std::string_
     int error = 0;
     if (!copyPermissions(permissions ? permissions : FilePermissions::of(path), file, ownership))
         error = EPERM;
-    else if (!writeContent(file, bytes, secondOfChange(folder, path))
+    else if (!writeToDescriptor(file, bytes) || fsync(file) != 0
              || renameat(folder, temporary.c_str(), folder, path.c_str()) != 0)
         error = errno;
     close(file);
@@ -116,19 +89,29 @@ int overwriteInPlace(int folder, const std::filesystem::path &path, std::string_
     const int file = openat(folder, path.c_str(), O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     if (file < 0)
         return errno;
-    const std::time_t earlier = secondOfChange(folder, path);
     const bool isPublic = permissions && (permissions->mode & S_IROTH) != 0;
     if (!isPublic)
         copyPermissions(permissions, file, Ownership::MayChange);
     // Space is reserved first, so that a full disk leaves the old content.
     const off_t size = std::ssize(bytes);
     const bool hasSpace = size == 0 || fallocate(file, FALLOC_FL_KEEP_SIZE, 0, size) == 0 || errno == EOPNOTSUPP;
-    const bool isWritten = hasSpace && writeContent(file, bytes, earlier);
+    const bool isWritten = hasSpace && writeToDescriptor(file, bytes) && ftruncate(file, size) == 0 && fsync(file) == 0;
     const int error = isWritten ? 0 : errno;
     if (isPublic && isWritten) // The old content may have had a secret.
         copyPermissions(permissions, file, Ownership::MayChange);
     close(file);
     return error;
+}
+
+/// Python keeps a module's bytecode if the size and the second of its last change are the same, as after a quick
+/// rollback. A time in the future is no way out: health checks compare it with the start of the program.
+void awaitSecondAfter(const FileStatus &old)
+{
+    using namespace std::chrono;
+    constexpr milliseconds margin{20}; // File times come from a coarse clock.
+    const auto pause = system_clock::from_time_t(old.st_mtime + 1) + margin - system_clock::now();
+    if (pause <= seconds(1) + margin)
+        std::this_thread::sleep_for(pause);
 }
 
 /// Explains errors of replaceInOneStep() after which overwriting may work. Returns an empty string for others.
@@ -218,6 +201,8 @@ Result<std::string, int> writeRegularFile(const std::filesystem::path &path, std
         if (const Result<std::string, Error> content = readFile(path, bytes.size()); content && *content == bytes)
             return std::string();
     }
+    if (exists && path.extension() == ".py")
+        awaitSecondAfter(old);
     int error = EMLINK;
     if (!exists)
         error = replaceInOneStep(folder, path, bytes, Ownership::MayChange, permissions);

@@ -179,13 +179,14 @@ class Changes(FolderTest):
         self.shell(f"{RUN} {OFFLINE} -- ./verify")
         self.assertEqual(self.noted("verify")[-1], line(TWO))
 
-    def test_each_write_gets_a_later_second(self):
-        for options in "", "--in-place":
-            self.deliver(ONE, options)
-            earlier = int(time.time()) + 8  # As after several writes within a second.
-            os.utime(self.conf / "a.conf", (earlier, earlier))
-            self.deliver(TWO, options)
-            self.assertGreater(int((self.conf / "a.conf").stat().st_mtime), earlier)
+    def test_each_write_of_a_python_module_gets_a_later_second_that_is_not_in_the_future(self):
+        self.start_sidecar(files={"settings.py": "0"})
+        seconds = []
+        for value in "123":
+            self.await_using(self.store({"settings.py": value}))
+            seconds.append(int((self.conf / "settings.py").stat().st_mtime))
+            self.assertLessEqual(seconds[-1], time.time())
+        self.assertEqual(seconds, sorted(set(seconds)))
 
     def test_the_log_warns_if_a_secret_hides_a_file_from_other_users(self):
         self.put_secret(KEY)
