@@ -70,7 +70,7 @@ class ProgramsOnArm(Emulated, RecipeTest):
         receiver = Receiver(self)
         call(first, "PUT", "/app/mail", {"name": "mail", "config": {"größe": -1.5}})
         call(second, "PUT", "/srv/mail/m1", {"endpoints": {"smtp": "smtp://m1/"}})
-        eventually("the writes arrive", lambda: third.get("/app")["apps"] and third.get("/srv")["services"])
+        eventually("the writes arrive", lambda: "mail" in third.get("/app") and third.get("/srv/mail"))
         self.assertEqual(third.get("/app/mail")["config"], {"größe": -1.5})
         self.assertEqual(third.get("/srv/mail")["m1"]["endpoints"], {"smtp": "smtp://m1/"})
 
@@ -81,7 +81,7 @@ class ProgramsOnArm(Emulated, RecipeTest):
         self.assertRegex(receiver.await_next().json()["uri"], "/app/mail$")
         for path in hook.fields["Location"], "/srv/mail/m1", "/app/mail":
             call(third, "DELETE", path)
-        eventually("the deletions arrive", lambda: not first.get("/app")["apps"])
+        eventually("the deletions arrive", lambda: not first.get("/app"))
 
     def test_a_node_opens_what_releases_have_stored_on_amd64(self):
         output(sys.executable, ROOT / "tests/daemon/released/samples.py", "test", self.nesoid,
